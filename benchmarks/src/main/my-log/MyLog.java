@@ -43,6 +43,11 @@ public final class MyLog implements LogProvider {
     return new OneFile(directory);
   }
 
+  /** Lets {@code --shards} open the log in several directories at once. */
+  public boolean allowsSeveralInstances() {
+    return true;
+  }
+
   /** {@code ackmark tune} chooses among these and the log above. */
   @Override
   public List<LogProvider> otherSettings() {
@@ -64,6 +69,10 @@ public final class MyLog implements LogProvider {
     @Override
     public Optional<String> settings() {
       return Optional.of("syncIntervalMs=" + interval.toMillis());
+    }
+
+    public boolean allowsSeveralInstances() {
+      return true;
     }
 
     @Override

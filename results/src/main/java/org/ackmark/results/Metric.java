@@ -175,8 +175,14 @@ public enum Metric {
   THROTTLED_CORES("throttledCores", "cores", Use.STORED),
   /** Cores that the JIT compilers of all JVMs used. */
   COMPILER_CORES("compilerCores", "cores", Use.STORED),
-  /** CPU time of the one thread that starts all asynchronous puts. */
+  /**
+   * CPU time of the busiest thread, which is usually the one that starts all asynchronous writes.
+   */
   GENERATOR_CPU_NS("generatorCpuNs", "ns", Use.STORED),
+  /** Cores that the measured processes were allowed to use, but did not. */
+  SPARE_CORES("spareCores", "cores", Use.STORED),
+  /** The operations of the slowest shard, relative to its fair share of all operations. */
+  SLOWEST_SHARD_SHARE("slowestShardShare", "ratio", Use.STORED),
   /** Minor and major page faults of the measuring JVM, those on mapped log files included. */
   PAGE_FAULTS("pageFaults", "faults", Use.STORED),
   /** Time for which the garbage collector paused the measuring JVM. */

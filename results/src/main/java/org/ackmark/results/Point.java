@@ -28,6 +28,9 @@ public record Point(
   /** The benchmark that sends records at a given rate. */
   public static final String LOAD = "load";
 
+  /** The parameter with the number of independent logs; absent for one. */
+  public static final String SHARDS = "shards";
+
   private static final String JMH_MODE = "jmhMode";
 
   public Point {
@@ -74,9 +77,16 @@ public record Point(
     return new Point(benchmark, variant, guarantee, writers, threadKind, recordBytes, params);
   }
 
-  /** Returns the variant, followed by its quorum if it is replicated. */
+  /** Returns the number of independent logs among which the writers are divided. */
+  public int shards() {
+    return params.values().get(SHARDS) instanceof Number count ? count.intValue() : 1;
+  }
+
+  /** Returns the variant, followed by its quorum or its shards if it has any. */
   public String variantWithQuorum() {
-    return variant + Replication.labelOf(this);
+    return variant
+        + Replication.labelOf(this)
+        + (shards() == 1 ? "" : " on " + shards() + " shards");
   }
 
   /** Like {@link #variantWithQuorum}, with the network if others have the same zones on another. */

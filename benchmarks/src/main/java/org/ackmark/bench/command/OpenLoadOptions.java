@@ -1,6 +1,7 @@
 package org.ackmark.bench.command;
 
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,13 +10,20 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.input.YamlNode;
+import org.ackmark.bench.profile.Change;
+import org.ackmark.bench.profile.KnobValues;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.scenario.Scenario;
+import org.ackmark.bench.subject.Sharding;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.ThreadKind;
 import picocli.CommandLine.Option;
 
-/** The options that shape the open loop of {@code load} and {@code tune}. Each takes one value. */
+/**
+ * The options that shape the open loop of {@code load} and {@code tune}. Only the shards take a
+ * list.
+ */
 public final class OpenLoadOptions extends ParameterOptions {
   private static final int MAX_CALLBACKS = 1 << 20;
   private static final int MAX_THREADS = 4096;
@@ -53,12 +61,41 @@ public final class OpenLoadOptions extends ParameterOptions {
   public Scenario scenario() {
     Map<Parameter<?>, Object> values = new HashMap<>();
     offered()
+        .filter(each -> !each.equals(Parameter.SHARDS))
         .forEach(each ->
             change(each)
-                .map(change -> new Fields(Fields.entry(each.key(), each.key(), change.value())))
-                .ifPresent(fields -> each.read(fields).forEach(value -> values.put(each, value))));
+                .ifPresent(change -> read(each, change).forEach(value -> values.put(each, value))));
     return Parameter.scenario(
         values, background.io().isEmpty() ? BackgroundPlace.ALONE : background.place());
+  }
+
+  private static <T> List<T> read(Parameter<T> parameter, Change change) {
+    YamlNode value = change.value();
+    return parameter.read(
+        new Fields(
+            new YamlNode.Mapping(
+                value.place(), Map.of(parameter.key(), new YamlNode.Entry(value.place(), value)))));
+  }
+
+  /**
+   * Returns a sharding for each number of shards, by rising number.
+   *
+   * @param ofFile applies unless {@code --shards} is given
+   * @param settings the user's settings of the log
+   */
+  public List<Sharding> shardings(Optional<Change> ofFile, List<Change> settings) {
+    List<Long> counts =
+        change(Parameter.SHARDS)
+            .or(() -> ofFile)
+            .map(it -> read(Parameter.SHARDS, it))
+            .orElse(List.of(1L));
+    if (Collections.max(counts) > writers()) {
+      throw Sharding.withoutWriters(Collections.max(counts));
+    }
+    return counts.stream()
+        .sorted()
+        .map(it -> new Sharding(it.intValue(), meanRecordBytes(), KnobValues.fixedBy(settings)))
+        .toList();
   }
 
   /** Returns the directory for the background I/O; empty if none was given. */

@@ -33,8 +33,8 @@ public record OptionGroup(String heading, List<OptionSpec> options) {
                   + " --dry-run"),
           new Topic(
               "Workload",
-              "--record-bytes --record-sizes --writers --threads --arrival --bursts --warm-up"
-                  + " --store --workload"),
+              "--record-bytes --record-sizes --writers --shards --threads --arrival --bursts"
+                  + " --warm-up --store --workload"),
           new Topic("Background I/O", "--background --background-dir"),
           new Topic(
               "Testing another program",

@@ -58,6 +58,13 @@ public final class TunedOption {
     }
   }
 
+  /** Returns the number of shards in the file; empty for a single log, or if no file was given. */
+  public Optional<Change> shards() {
+    return setting()
+        .flatMap(_ -> TunedFile.shards(file))
+        .map(it -> Change.ofWorkloads("--tuned " + file, "shards", it));
+  }
+
   /** Returns the variant in the file; without a file the named variants. */
   public List<String> variants(List<String> named) {
     if (file != null && !named.isEmpty()) {

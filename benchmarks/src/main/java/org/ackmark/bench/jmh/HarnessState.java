@@ -18,6 +18,7 @@ import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.subject.Handicap;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.OpenedLog;
+import org.ackmark.bench.subject.Sharding;
 import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 import org.openjdk.jmh.infra.BenchmarkParams;
@@ -75,11 +76,16 @@ class HarnessState {
 
     table = assignment.turns() == null ? null : Path.of(assignment.turns());
     TrialRules rules = rules(assignment.log().spec(), params, store);
-    StoreOptions options = snapshots ? StoreOptions.BOUNDED : StoreOptions.DEFAULTS;
+    StoreOptions bounded =
+        Sharding.boundedStore(
+            rules.scenario().shards(),
+            (long) assignment.keys() * assignment.log().recordBytes(),
+            rules.roomRecords());
+    StoreOptions options = snapshots ? bounded : StoreOptions.DEFAULTS;
     Trial.Opener opener =
         log -> store ? OpenedLog.store(log, disks, options) : OpenedLog.log(log, disks);
     if (rules.roomRecords() > 0) {
-      opener = log -> OpenedLog.boundedStore(log, disks);
+      opener = log -> OpenedLog.coreStore(log, disks, bounded);
       snapshots =
           TrialRules.needsSnapshot(
               assignment.writers(), (long) assignment.keys() * assignment.log().recordBytes());

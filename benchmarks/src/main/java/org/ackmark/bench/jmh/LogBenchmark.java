@@ -1,7 +1,6 @@
 package org.ackmark.bench.jmh;
 
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.measure.WriterOperation;
 import org.ackmark.bench.process.Heap;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -35,26 +34,22 @@ import org.openjdk.jmh.infra.ThreadParams;
 public class LogBenchmark {
 
   public static class Commits extends WritersState {
-    WriterOperation commit;
-
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
-      commit = WriterOperation.commit(openTrial(params, "commit", 0, 0));
+      openTrial(params, "commit", 0, 0);
     }
   }
 
   /** Appends a record and waits until it is acknowledged. */
   @Benchmark
   public void commit(Commits log, ThreadParams thread, Control control) throws Exception {
-    log.once(log.commit, thread, control);
+    log.once(thread, control);
   }
 
   public static class Appends extends WritersState {
-    WriterOperation append;
-
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
-      append = WriterOperation.append(openTrial(params, "append", 0, 0));
+      openTrial(params, "append", 0, 0);
     }
   }
 
@@ -64,6 +59,6 @@ public class LogBenchmark {
    */
   @Benchmark
   public void append(Appends log, ThreadParams thread, Control control) throws Exception {
-    log.once(log.append, thread, control);
+    log.once(thread, control);
   }
 }

@@ -1,7 +1,6 @@
 package org.ackmark.bench.jmh;
 
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.measure.WriterOperation;
 import org.ackmark.bench.process.Heap;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -48,62 +47,54 @@ public class StoreBenchmark {
   }
 
   public static class Puts extends Store {
-    WriterOperation put;
-
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
-      put = WriterOperation.put(openTrial(params, "store-put", keys, getPercent));
+      openTrial(params, "store-put", keys, getPercent);
     }
   }
 
   /** Puts a value under a random key, and waits until it is acknowledged. */
   @Benchmark
   public void put(Puts store, ThreadParams thread, Control control) throws Exception {
-    store.once(store.put, thread, control);
+    store.once(thread, control);
   }
 
   public static class Gets extends Store {
-    WriterOperation get;
-
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
-      get = WriterOperation.get(openTrial(params, "store-get", keys, getPercent));
+      openTrial(params, "store-get", keys, getPercent);
     }
   }
 
   /** Reads the value of a random key. */
   @Benchmark
   public void get(Gets store, ThreadParams thread, Control control) throws Exception {
-    store.once(store.get, thread, control);
+    store.once(thread, control);
   }
 
   public static class Scans extends Store {
-    WriterOperation scan;
-
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
-      scan = WriterOperation.scan(openTrial(params, "store-scan", keys, getPercent));
+      openTrial(params, "store-scan", keys, getPercent);
     }
   }
 
   /** Reads 100 entries from a random key on. */
   @Benchmark
   public void scan(Scans store, ThreadParams thread, Control control) throws Exception {
-    store.once(store.scan, thread, control);
+    store.once(thread, control);
   }
 
   public static class GetsAndPuts extends Store {
-    WriterOperation mix;
-
     @Setup(Level.Trial)
     public void open(BenchmarkParams params) throws Exception {
-      mix = WriterOperation.mix(openTrial(params, "store-mix", keys, getPercent));
+      openTrial(params, "store-mix", keys, getPercent);
     }
   }
 
   /** Gets and puts in a fixed proportion. */
   @Benchmark
   public void mix(GetsAndPuts store, ThreadParams thread, Control control) throws Exception {
-    store.once(store.mix, thread, control);
+    store.once(thread, control);
   }
 }

@@ -17,6 +17,7 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.PosixDisk;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.LogStore;
+import org.ackmark.wal.store.StoreOptions;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -122,7 +123,7 @@ public class TradeoffBenchmark extends HarnessState {
     Assignment row =
         assignment(
             it -> Assignment.byHand(variant, replication, it, VALUE_BYTES, IN_FLIGHT, KEYS, 0, 0));
-    opened = OpenedLog.boundedStore(row.log(), PosixDisk::new);
+    opened = OpenedLog.coreStore(row.log(), PosixDisk::new, StoreOptions.BOUNDED);
     store = (LogStore) opened.store();
   }
 

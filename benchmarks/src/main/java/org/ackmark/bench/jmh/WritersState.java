@@ -1,11 +1,12 @@
 package org.ackmark.bench.jmh;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.ClosedLoop;
 import org.ackmark.bench.measure.Load;
-import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.Writer;
 import org.ackmark.bench.measure.WriterGroup;
 import org.ackmark.bench.measure.WriterOperation;
@@ -43,9 +44,10 @@ public abstract class WritersState extends HarnessState {
   private IdleThreads rest;
   private WriterGroup group;
   private Writer[] writers;
+  private WriterOperation[] operations; // of each writer, on its shard
 
   /** Opens the trial, and warms it up with the {@link WriterOperation} of that name. */
-  final Target openTrial(BenchmarkParams params, String name, int keys, int getPercent)
+  final void openTrial(BenchmarkParams params, String name, int keys, int getPercent)
       throws Exception {
     int threads = params.getThreads();
     openTrial(
@@ -57,7 +59,12 @@ public abstract class WritersState extends HarnessState {
     group = trial().group();
     writers = group.writers().toArray(Writer[]::new);
     rest = new IdleThreads(group, threads);
-    return trial().target();
+    List<WriterOperation> byShard =
+        trial().shards().stream().map(it -> WriterOperation.named(name, it)).toList();
+    operations =
+        Stream.of(writers)
+            .map(it -> byShard.get(it.shard().index()))
+            .toArray(WriterOperation[]::new);
   }
 
   @Setup(Level.Iteration)
@@ -66,9 +73,9 @@ public abstract class WritersState extends HarnessState {
   }
 
   /** Performs the operation once, or rests if the group is closed. */
-  final void once(WriterOperation work, ThreadParams thread, Control control) throws Exception {
+  final void once(ThreadParams thread, Control control) throws Exception {
     if (group.isOpen()) {
-      writers[thread.getThreadIndex()].perform(work);
+      writers[thread.getThreadIndex()].perform(operations[thread.getThreadIndex()]);
     } else {
       rest.take(control);
     }

@@ -3,6 +3,7 @@ package org.ackmark.bench.load;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import org.ackmark.bench.input.Label;
+import org.ackmark.bench.measure.Shard;
 
 /** The distribution of the inter-arrival times of records in an open-loop load. */
 enum Arrival implements Label {
@@ -14,16 +15,16 @@ enum Arrival implements Label {
   private static final double NS_PER_SECOND = 1e9;
 
   /**
-   * Returns the intended send times at this rate, in nanoseconds since the load began. They never
-   * decrease, and equal seeds give equal times. Not thread-safe.
+   * Returns the intended send times for a shard's part of this rate, in nanoseconds since the load
+   * began. They never decrease, and equal seeds give equal times. Not thread-safe.
    */
-  LongSupplier at(long perSecond, long seed) {
+  LongSupplier at(long perSecond, long seed, Shard shard) {
     if (perSecond < 1) {
       throw new IllegalArgumentException("perSecond=" + perSecond);
     }
     return switch (this) {
-      case POISSON -> new Poisson(NS_PER_SECOND / perSecond, seed);
-      case CONSTANT -> new Constant(NS_PER_SECOND / perSecond);
+      case POISSON -> new Poisson(shard.count() * NS_PER_SECOND / perSecond, seed);
+      case CONSTANT -> new Constant(NS_PER_SECOND / perSecond, shard);
     };
   }
 
@@ -46,15 +47,18 @@ enum Arrival implements Label {
 
   private static final class Constant implements LongSupplier {
     private final double gapNs;
+    private final Shard shard;
     private long sent;
 
-    Constant(double gapNs) {
+    Constant(double gapNs, Shard shard) {
+      this.shard = shard;
       this.gapNs = gapNs;
     }
 
     @Override
     public long getAsLong() {
-      return (long) (gapNs * sent++); // a product, not a sum: no drift
+      return (long)
+          (gapNs * (shard.count() * sent++ + shard.index())); // a product, not a sum: no drift
     }
   }
 }

@@ -83,7 +83,11 @@ final class BlockedCallers implements InFlight.Callers {
 
     private IOException committed() {
       try {
-        target.write(records.next(size));
+        if (target.log() == null) {
+          target.put(records.nextValue(size));
+        } else {
+          target.write(records.next(size));
+        }
         return null;
       } catch (IOException e) {
         return e;

@@ -1,6 +1,7 @@
 package org.ackmark.bench.load;
 
 import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.ackmark.bench.machine.limit.LongestSpans;
@@ -25,14 +26,13 @@ import org.ackmark.wal.AckListener;
  */
 final class InFlight implements OpenLoop.Sender, AutoCloseable {
 
-  private static final long POLL_INTERVAL_NS = 50_000;
   private static final int MAX_SLOW = 20_000;
 
   private final Ticker ticker;
   private final int bound;
   private final Callers callers;
   private final WriterGroup group;
-  private final BreakdownRecorder breakdown; // null for a plain load
+  private final BreakdownRecorder.Part breakdown; // null for a plain load
 
   // used only by the sender
   private IntSupplier sizes;
@@ -50,6 +50,8 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
 
   private volatile long acknowledged; // written under this
   private volatile Throwable failure;
+  private volatile Thread blocked; // the sender, while it waits for acknowledgements
+  private volatile long awaited; // how many it waits for
   private volatile LongSupplier endNs;
   private volatile long clockOffsetNs; // of System.nanoTime from the ticker
 
@@ -58,8 +60,9 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
     this.ticker = ticker;
     this.bound = bound;
     this.group = group;
-    this.breakdown = group.breakdown();
-    this.service = group.add();
+    this.breakdown = group.breakdown() == null ? null : group.breakdown().of(target.shard());
+
+    this.service = group.add(target.shard());
     this.response = group.addResponses();
     this.givenUpTimes = group.addResponses();
     this.callers =
@@ -81,7 +84,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
     return (intended, front, size) -> {
       long sentNs = ticker.nowNs();
       target
-          .putAsync(values.next(size))
+          .putAsync(values.nextValue(size))
           .whenComplete((_, e) -> completed(intended, sentNs, front, size, e));
     };
   }
@@ -117,10 +120,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
 
   private void awaitRoom() throws IOException {
     long startNs = ticker.nowNs();
-    while (sent - acknowledged >= bound && failure == null) {
-
-      ticker.awaitNs(ticker.nowNs() + POLL_INTERVAL_NS);
-    }
+    awaitAcknowledged(sent - bound + 1);
     blockedSends++;
     blockedNs += ticker.nowNs() - startNs;
   }
@@ -143,6 +143,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
   @SuppressWarnings("NonAtomicVolatileUpdate") // written under this lock alone
   void completed(long intended, long sentNs, int inFront, int size, Throwable cause) {
     long nowNs = ticker.nowNs(); // before this thread waits for the lock
+    boolean wakes;
     synchronized (this) {
       if (cause == null) {
         service.committed(sentNs, nowNs);
@@ -156,16 +157,26 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
       } else if (failure == null) {
         failure = cause;
       }
-      acknowledged++;
+      wakes = ++acknowledged == awaited;
+    }
+    if (wakes) {
+      LockSupport.unpark(blocked);
     }
   }
 
   /** Waits until no record is in flight. */
   void drain() throws IOException {
-    while (acknowledged < sent) {
-      ticker.awaitNs(ticker.nowNs() + POLL_INTERVAL_NS);
-    }
+    awaitAcknowledged(sent);
     throwIfFailed();
+  }
+
+  /** Sleeps until it is woken, because the polls of many senders would take whole cores. */
+  private void awaitAcknowledged(long count) {
+    blocked = Thread.currentThread();
+    awaited = count;
+    while (acknowledged < count) {
+      ticker.park();
+    }
   }
 
   private void throwIfFailed() throws IOException {

@@ -20,6 +20,7 @@ import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.IdleChanges;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.Sharding;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.wal.spi.LogProvider;
@@ -176,12 +177,13 @@ public final class LoadCommand extends RecordingCommand {
             replicated,
             own.stream().map(LogProvider::name).toList(),
             replication.source().hosts());
+    List<Sharding> shardings = traffic.shardings(tuned.shards(), settings);
     settings.addAll(replicated);
     new IdleChanges(settings, subjects, List.of(Benchmark.COMMIT))
         .reasons()
         .forEach(typed()::noEffect);
 
-    return subjects;
+    return subjects.stream().flatMap(log -> shardings.stream().map(it -> it.of(log))).toList();
   }
 
   private ExitCode ended(LoadOutcome outcome) {

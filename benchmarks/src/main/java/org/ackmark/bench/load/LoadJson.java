@@ -37,6 +37,9 @@ final class LoadJson {
     LogSpec subject = outcome.subject();
     tree.put("variant", subject.name());
     subject.replication().map(Replication::label).ifPresent(on -> tree.put("replication", on));
+    if (subject.shards() > 1) {
+      tree.put("shards", subject.shards());
+    }
     if (outcome.capacityPerSecond() > 0) {
       tree.put("capacityPerSecond", outcome.capacityPerSecond());
     }

@@ -172,13 +172,14 @@ record LoadMetrics(
         new LogUse(
             calls.syncs() / seconds,
             seenWhole ? result().readings().count(Metric.WRITTEN_BYTES) / seconds : 0,
-            calls.totalNs() / 1e9 / seconds,
+            calls.totalNs() / 1e9 / seconds / log.shards(),
             calls.medianSyncNs(),
             calls.maxNs(),
             smallSyncNs,
             log.level() == Level.SYNCED,
             log.fileMethod().equals(Optional.of(FileMethod.MAPPED)),
-            seenWhole);
+            seenWhole,
+            log.shards());
     return missed
         ? evidence.ofMissedRate(use, load.counts().getOrDefault("blockedSends", 0L) > 0)
         : evidence.ofResponse(use, load.response(), plan.slo());
@@ -188,7 +189,7 @@ record LoadMetrics(
   static Point point(LoadPlan plan, LogSpec subject, long ratePerSecond) {
     Map<String, Object> params = new HashMap<>();
     subject.replication().map(Replication::parameters).ifPresent(params::putAll);
-    params.putAll(plan.parameters());
+    params.putAll(plan.withScenario(plan.scenario().onShards(subject.shards())).parameters());
     params.put("arrival", plan.arrival().label());
     if (ratePerSecond != 0) {
       params.put(RateTrial.RATE, ratePerSecond);

@@ -10,8 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import org.ackmark.bench.measure.ShardNeeds;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.process.Heap;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.scenario.Scenario;
@@ -168,6 +170,23 @@ public record LoadPlan(
     return slo.isPresent() ? SEARCH_LENGTH : GivenRates.SWEEP_LENGTH;
   }
 
+  ShardNeeds shardNeeds() {
+    return subjects.stream()
+        .map(it -> ShardNeeds.ofOpenLoop(it, scenario))
+        .reduce(ShardNeeds.NONE, ShardNeeds::max);
+  }
+
+  /** Returns the heap of the measuring JVMs, whose stores are small. */
+  Heap heap() {
+    return Heap.usual().plus(shardNeeds().heapBytes());
+  }
+
+  /** Returns the numbers of shards; empty if no log has several. */
+  public List<Integer> shards() {
+    List<Integer> counts = subjects.stream().map(LogSpec::shards).distinct().sorted().toList();
+    return counts.equals(List.of(1)) ? List.of() : counts;
+  }
+
   public long neededBytes(long probeBytes) {
     return scenario.occupiedBytes()
         + LogFiles.totalBytes(subjects.stream().map(this::need), probeBytes);
@@ -261,6 +280,9 @@ public record LoadPlan(
     List<String> replications = replications();
     if (!replications.isEmpty()) {
       tree.put("replications", replications);
+    }
+    if (!shards().isEmpty()) {
+      tree.put("shards", shards());
     }
     tree.put("arrival", arrival.label());
     tree.put("ratesPerSecond", ratesPerSecond);

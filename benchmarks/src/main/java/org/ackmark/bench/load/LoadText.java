@@ -30,7 +30,9 @@ final class LoadText {
             plan.store() ? " of puts" : "",
             Quantities.count(
                 Set.copyOf(plan.subjects()).size(),
-                plan.replicated() ? "replicated log" : "variant"),
+                plan.replicated()
+                    ? "replicated log"
+                    : plan.shards().isEmpty() ? "variant" : "configuration"),
             plan.searches() ? "about " : open && !plan.compares() ? "up to " : "",
             Quantities.count(rates, plan.compares() ? "load" : "rate"),
             (longer ? "at least " : "") + Quantities.exactTime(windowNs),
@@ -46,6 +48,9 @@ final class LoadText {
     for (LogSpec subject : plan.subjects()) {
       text.append(subject.label()).append(": ").append(rates(plan)).append(System.lineSeparator());
     }
+    plan.shardNeeds()
+        .words(plan.heap())
+        .ifPresent(it -> text.append(it).append(System.lineSeparator()));
     return text.append(announcement(plan)).append(System.lineSeparator()).toString();
   }
 

@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.util.function.LongSupplier;
 import org.ackmark.bench.machine.TimerSlack;
 import org.ackmark.bench.measure.Load;
+import org.ackmark.bench.measure.Shard;
 import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.WriterGroup;
 import org.ackmark.bench.scenario.Bursts;
 import org.ackmark.results.ThreadKind;
 
-/** An open-loop load generator: a dedicated thread sends records at scheduled times. */
+/**
+ * The open-loop load generator of one shard: a dedicated thread sends records at scheduled times.
+ */
 final class OpenLoad implements Load {
   /** Records due in the window are still sent for this long after it. */
   private static final long SEND_TIMEOUT_NS = 2_000_000_000;
@@ -64,6 +67,7 @@ final class OpenLoad implements Load {
 
   private final WriterGroup group;
   private final Offer offer;
+  private final Shard shard;
   private final Ticker ticker;
   private final InFlight inFlight;
   private long rounds;
@@ -75,8 +79,9 @@ final class OpenLoad implements Load {
   private OpenLoad(Target target, WriterGroup group, Offer offer, Ticker ticker) {
     this.group = group;
     this.offer = offer;
+    this.shard = target.shard();
     this.ticker = ticker;
-    this.inFlight = new InFlight(target, group, ticker, offer.threads, offer.bound);
+    this.inFlight = new InFlight(target, group, ticker, offer.threads, shard.share(offer.bound));
   }
 
   /** From now on, the arrivals are those of the seed, and late records are still sent. */
@@ -88,21 +93,29 @@ final class OpenLoad implements Load {
 
   @Override
   public void start(long durationNs) {
-    loop = new OpenLoop(ticker, inFlight);
-    long seed = measured ? offer.seed : offer.seed + ++rounds;
-    sender =
-        Thread.ofPlatform().daemon().name("ackmark-sender").start(() -> send(durationNs, seed));
+    start(durationNs, ticker::nowNs);
   }
 
-  private void send(long durationNs, long seed) {
+  /** Starts the sender, which asks for the time at which its schedule begins. That may block. */
+  void start(long durationNs, LongSupplier begin) {
+    loop = new OpenLoop(ticker, inFlight);
+    long seed = offer.seed + ((long) shard.index() << Integer.SIZE) + (measured ? 0 : ++rounds);
+    sender =
+        Thread.ofPlatform()
+            .daemon()
+            .name("ackmark-sender")
+            .start(() -> send(durationNs, seed, begin));
+  }
+
+  private void send(long durationNs, long seed, LongSupplier begin) {
     try {
       TimerSlack.shorten();
-      long startNs = ticker.nowNs();
+      long startNs = begin.getAsLong();
       LongSupplier arrivals =
           offer.ratePerSecond == 0
               ? () -> ticker.nowNs() - startNs
-              : inBursts(offer.arrival.at(offer.ratePerSecond, seed));
-      long systemStartNs = System.nanoTime();
+              : inBursts(offer.arrival.at(offer.ratePerSecond, seed, shard));
+      long systemStartNs = System.nanoTime() - (ticker.nowNs() - startNs);
       LongSupplier end =
           () ->
               startNs
@@ -116,6 +129,7 @@ final class OpenLoad implements Load {
     } catch (IOException | RuntimeException | Error e) {
       group.fail(e);
     }
+    group.busiest().threadEnds();
   }
 
   private LongSupplier inBursts(LongSupplier even) {

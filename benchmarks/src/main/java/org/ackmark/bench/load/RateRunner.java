@@ -14,7 +14,6 @@ import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.process.DirectoryTrees;
-import org.ackmark.bench.process.Heap;
 import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.ObservationFactory;
@@ -38,13 +37,13 @@ final class RateRunner implements AutoCloseable {
   private static final long MAX_PREPARED_BYTES = 1L << 30;
 
   private final Recording recording;
-  private final WarmWorkers workers =
-      new WarmWorkers(LoadMain.class, Heap.usual()); // its stores are small
+  private final WarmWorkers workers;
   private final LoadPlan plan;
   private final Map<Path, Integer> used = new HashMap<>(); // the replicas in each directory
 
   RateRunner(LoadPlan plan, Recording recording) {
     this.plan = plan;
+    this.workers = new WarmWorkers(LoadMain.class, plan.heap());
     this.recording = recording;
   }
 
@@ -92,7 +91,10 @@ final class RateRunner implements AutoCloseable {
                     : assignment,
                 TrialRules.of(plan.warmUp(), !plan.grows(log))
                     .withPaysWriteBack(plan.paysWriteBack(log))
-                    .with(scenario, plan.seed(), recording.backgroundFolder(scenario)),
+                    .with(
+                        scenario.onShards(log.shards()),
+                        plan.seed(),
+                        recording.backgroundFolder(scenario)),
                 new OpenLoad.Offer(
                     plan.threads(),
                     plan.bound(),
@@ -101,7 +103,7 @@ final class RateRunner implements AutoCloseable {
                     plan.seed(),
                     scenario.bursts()),
                 windowNs,
-                Math.min(expectedBytes, MAX_PREPARED_BYTES)));
+                Math.min(expectedBytes, MAX_PREPARED_BYTES) / log.shards()));
     TrialResult trial =
         ObservationFactory.examined(result.trial(), log, folder, recording.results());
     recording.settle(List.of(folder));

@@ -25,4 +25,9 @@ final class SystemTicker implements Ticker {
       LockSupport.parkNanos(leftNs);
     }
   }
+
+  @Override
+  public void park() {
+    LockSupport.park(this);
+  }
 }

@@ -7,4 +7,7 @@ interface Ticker {
 
   /** Waits until the given time; returns at once if it has passed. */
   void awaitNs(long untilNs);
+
+  /** Blocks until this thread is unparked. It may return earlier. */
+  void park();
 }

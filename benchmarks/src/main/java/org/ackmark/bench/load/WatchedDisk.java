@@ -67,7 +67,13 @@ final class WatchedDisk extends ForwardingDisk {
     return syncs.totalNs();
   }
 
-  Calls calls() {
+  static Calls calls(List<WatchedDisk> shards) {
+    CallTimes writes = new CallTimes();
+    CallTimes syncs = new CallTimes();
+    for (WatchedDisk shard : shards) {
+      shard.writes.addTo(writes);
+      shard.syncs.addTo(syncs);
+    }
     OptionalLong medianNs = syncs.medianNs();
     return new Calls(
         syncs.count(),
@@ -159,6 +165,13 @@ final class WatchedDisk extends ForwardingDisk {
       longest.add(startNs, endNs, 0);
       totalNs += endNs - startNs;
       maxNs = Math.max(maxNs, endNs - startNs);
+    }
+
+    /** Adds all but the longest calls to a sum that no other thread uses. */
+    synchronized void addTo(CallTimes sum) {
+      sum.all.add(all);
+      sum.totalNs += totalNs;
+      sum.maxNs = Math.max(sum.maxNs, maxNs);
     }
 
     synchronized void clear() {

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.KeyValue;
 
@@ -14,8 +15,9 @@ import org.ackmark.wal.store.KeyValue;
  * A closed-loop load generator that keeps a fixed number of puts in flight through {@link
  * KeyValue#putAsync}. The completion of a put starts the next one.
  *
- * <p>A stage may complete on any thread, even before it is returned. So completions enter a queue,
- * which one thread at a time works off: the stack stays flat, and one writer serves all puts.
+ * <p>A stage may complete on any thread, even before it is returned. So only one thread at a time
+ * starts puts, and a completion that finds it busy waits in a queue: the stack stays flat, and one
+ * writer serves all puts.
  */
 final class AsyncPutLoad implements Load {
   private static final long POLL_INTERVAL_NS = 1_000_000;
@@ -34,12 +36,17 @@ final class AsyncPutLoad implements Load {
   private final AtomicInteger outstanding = new AtomicInteger();
 
   AsyncPutLoad(
-      KeyValue store, Callable<Boolean> full, StoreKeys keys, WriterGroup group, int inFlight) {
+      KeyValue store,
+      Callable<Boolean> full,
+      StoreKeys keys,
+      WriterGroup group,
+      Shard shard,
+      int inFlight) {
     this.store = store;
     this.full = full;
     this.keys = keys;
     this.group = group;
-    this.writer = group.add();
+    this.writer = group.add(shard);
     this.inFlight = inFlight;
   }
 
@@ -47,7 +54,13 @@ final class AsyncPutLoad implements Load {
   public void start(long durationNs) {
     outstanding.set(inFlight);
     // Not on the caller's thread, which a fast store would keep at the queue for ever.
-    Thread.ofPlatform().daemon().name("ackmark-caller").start(() -> inTurn(this::putAll));
+    Thread.ofPlatform()
+        .daemon()
+        .name("ackmark-caller")
+        .start(() -> {
+          inTurn(this::putAll);
+          group.busiest().threadEnds();
+        });
   }
 
   @Override
@@ -59,41 +72,7 @@ final class AsyncPutLoad implements Load {
 
   private void putAll() {
     for (int i = 0; i < inFlight; i++) {
-      put(0);
-    }
-  }
-
-  /** The wait for room counts as latency; {@code sinceNs} is 0 until the put has had to wait. */
-  private void put(long sinceNs) {
-    try {
-      if (full.call()) {
-        long waitingNs = sinceNs == 0 ? System.nanoTime() : sinceNs;
-        LATER.execute(() -> inTurn(() -> put(waitingNs)));
-        return;
-      }
-      Bytes key = keys.key(writer.choose(keys.count()));
-      Bytes value = writer.value();
-      int size = writer.lastSize();
-      long startNs = sinceNs == 0 ? System.nanoTime() : sinceNs;
-      store
-          .putAsync(key, value)
-          .whenComplete((_, failure) -> inTurn(() -> completed(size, startNs, failure)));
-    } catch (Exception | Error e) {
-      fail(e);
-    }
-  }
-
-  private void completed(int size, long startNs, Throwable failure) {
-    if (failure != null) {
-      fail(failure);
-      return;
-    }
-    writer.committed(size, startNs, System.nanoTime());
-
-    if (group.isOpen()) {
-      put(0);
-    } else {
-      outstanding.decrementAndGet();
+      new Slot().put(System.nanoTime());
     }
   }
 
@@ -103,12 +82,60 @@ final class AsyncPutLoad implements Load {
   }
 
   private void inTurn(Runnable step) {
-    steps.add(step);
-    if (queued.getAndIncrement() == 0) {
-      group.generator = Thread.currentThread();
-      do {
-        steps.remove().run();
-      } while (queued.decrementAndGet() > 0);
+    if (queued.compareAndSet(0, 1)) {
+      step.run();
+    } else {
+      steps.add(step);
+      if (queued.getAndIncrement() > 0) {
+        return;
+      }
+      steps.remove().run();
+    }
+    while (queued.decrementAndGet() > 0) {
+      steps.remove().run();
+    }
+  }
+
+  /** One put in flight. Its stage and the turns order the accesses to its fields. */
+  private final class Slot implements BiConsumer<Boolean, Throwable>, Runnable {
+    private long startNs;
+    private int size; // its index
+
+    /** The wait for room counts as latency. */
+    void put(long sinceNs) {
+      try {
+        if (full.call()) {
+          LATER.execute(() -> inTurn(() -> put(sinceNs)));
+          return;
+        }
+        Bytes value = writer.value();
+        size = writer.lastSize();
+        startNs = sinceNs;
+        store.putAsync(keys.key(writer.choose(keys.count())), value).whenComplete(this);
+      } catch (Exception | Error e) {
+        fail(e);
+      }
+    }
+
+    @Override
+    public void accept(Boolean tookEffect, Throwable failure) {
+      if (failure == null) {
+        inTurn(this);
+      } else {
+        fail(failure);
+      }
+    }
+
+    /** Counts the put, and starts the next one. */
+    @Override
+    public void run() {
+      long nowNs = System.nanoTime();
+      writer.committed(size, startNs, nowNs);
+      if (group.isOpen()) {
+        put(nowNs);
+      } else {
+        outstanding.decrementAndGet();
+      }
     }
   }
 }

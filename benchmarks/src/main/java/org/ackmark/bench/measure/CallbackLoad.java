@@ -29,7 +29,7 @@ final class CallbackLoad implements Load {
     this.target = target;
     this.group = group;
     // One histogram for all slots: the log would pay for the cache misses of one for each.
-    this.writer = group.add();
+    this.writer = group.add(target.shard());
     this.concurrent = target.acknowledgesConcurrently();
     this.firstRecords = group.records();
     for (int i = 0; i < slotCount; i++) {

@@ -24,6 +24,9 @@ final class Cleaner implements AutoCloseable {
   private static final long WAIT_INTERVAL_NS = 1_000_000;
   private static final int SEGMENTS_PER_MARK = 2;
 
+  /** More shards fill their segments more slowly, and their polls would add up. */
+  private static final int SHARDS_PER_POLL = 16;
+
   /** Those that are partly filled at both ends of the log, the prepared one, and one in reserve. */
   private static final int RESERVED_SEGMENTS = 4;
 
@@ -38,6 +41,7 @@ final class Cleaner implements AutoCloseable {
   private final boolean countsRolls;
   private final long roomBytes; // 0 if writers never wait
   private final int recordBytes;
+  private final long pollNs;
   private final HelperThread thread;
   private volatile long maxLsn = Long.MAX_VALUE;
   private volatile boolean writerWaits;
@@ -46,6 +50,7 @@ final class Cleaner implements AutoCloseable {
 
   Cleaner(CleanedLog log, WriteBack writeBack, LogSpec spec, int recordBytes, WriterGroup group) {
     this.countsRolls = spec.options().isPresent();
+    this.pollNs = POLL_INTERVAL_NS * Math.ceilDiv(spec.shards(), SHARDS_PER_POLL);
     this.log = log;
     this.writeBack = writeBack;
     this.group = group;
@@ -111,7 +116,7 @@ final class Cleaner implements AutoCloseable {
           moveLimit(counted);
           writerWaits = false;
         } else {
-          LockSupport.parkNanos(POLL_INTERVAL_NS);
+          LockSupport.parkNanos(pollNs);
         }
       }
     } catch (IOException | InterruptedException | RuntimeException e) {

@@ -30,10 +30,11 @@ public record ClosedLoop(ThreadKind threads, int writers, String work) implement
 
   @Override
   public Load on(Target target, WriterGroup group, boolean smallGroups) {
-    int count = smallGroups ? Math.min(writers, Load.FEW_WRITERS) : writers;
+    int count = target.shard().share(smallGroups ? Math.min(writers, Load.FEW_WRITERS) : writers);
     if (threads == ThreadKind.CALLBACKS && work.equals(PUT)) {
-      StoreKeys keys = new StoreKeys(target.assignment().keys());
-      return new AsyncPutLoad(target.opened().store(), target::isFull, keys, group, count);
+
+      return new AsyncPutLoad(
+          target.opened().store(), target::isFull, target.keys(), group, target.shard(), count);
     }
     return load(threads, count, target, WriterOperation.named(work, target), group);
   }
@@ -53,8 +54,9 @@ public record ClosedLoop(ThreadKind threads, int writers, String work) implement
     return switch (threads) {
       case CALLBACKS -> new CallbackLoad(target, group, writers);
       case EVENT_LOOP -> new EventLoopLoad(target, group, writers);
-      case VIRTUAL -> new ThreadLoad(Thread.ofVirtual(), blocking, group, writers);
-      case PLATFORM -> new ThreadLoad(Thread.ofPlatform().daemon(), blocking, group, writers);
+      case VIRTUAL -> new ThreadLoad(Thread.ofVirtual(), blocking, group, target.shard(), writers);
+      case PLATFORM ->
+          new ThreadLoad(Thread.ofPlatform().daemon(), blocking, group, target.shard(), writers);
     };
   }
 }

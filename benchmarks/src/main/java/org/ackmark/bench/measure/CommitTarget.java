@@ -23,4 +23,8 @@ public interface CommitTarget {
 
   /** Returns whether several threads may report acknowledgements at the same time. */
   boolean acknowledgesConcurrently();
+
+  default Shard shard() {
+    return Shard.ONLY;
+  }
 }

@@ -24,7 +24,7 @@ final class EventLoopLoad implements Load {
   EventLoopLoad(CommitTarget target, WriterGroup group, int slotCount) {
     this.target = target;
     this.group = group;
-    this.writer = group.add();
+    this.writer = group.add(target.shard());
     this.acknowledged = new ArrayBlockingQueue<>(slotCount);
     for (int i = 0; i < slotCount; i++) {
       slots.add(new Slot());
@@ -47,6 +47,7 @@ final class EventLoopLoad implements Load {
     } catch (IOException | InterruptedException | RuntimeException | Error e) {
       group.fail(e);
     }
+    group.busiest().threadEnds();
   }
 
   @Override

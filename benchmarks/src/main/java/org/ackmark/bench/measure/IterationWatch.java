@@ -21,7 +21,7 @@ final class IterationWatch {
   private static final ThreadMXBean THREADS =
       ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
-  private final Target target;
+  private final Targets shards;
   private final WriterGroup group;
   private final UsageMeter usage;
   private final ByteLimit limit;
@@ -33,19 +33,19 @@ final class IterationWatch {
   private long allocatedBytes; // written by the thread, read when it has ended
 
   IterationWatch(
-      Target target,
+      Targets shards,
       WriterGroup group,
       UsageMeter usage,
       ByteLimit limit,
       TimeSeries series,
       Runnable atLimit) {
     this.atLimit = atLimit;
-    this.target = target;
+    this.shards = shards;
     this.group = group;
     this.usage = usage;
     this.limit = limit;
     this.series = series;
-    this.loggedBefore = target.loggedBytes();
+    this.loggedBefore = shards.loggedBytes();
   }
 
   /** Called just before the writers start. */
@@ -79,7 +79,7 @@ final class IterationWatch {
   private boolean isFull(boolean askDevice) {
     return limit.loggedBytes() < Long.MAX_VALUE
         && limit.isReached(
-            target.loggedBytes() - loggedBefore, askDevice ? usage::deviceBytes : () -> 0);
+            shards.loggedBytes() - loggedBefore, askDevice ? usage::deviceBytes : () -> 0);
   }
 
   boolean sawEnd() {

@@ -32,7 +32,7 @@ public interface Load extends AutoCloseable {
     ThreadKind threads();
 
     /**
-     * Creates a load.
+     * Creates the load of one shard, with that shard's share of the writers and the rate.
      *
      * @param smallGroups whether to commit as often as possible with few in flight, so that code
      *     that runs once for each group is soon compiled

@@ -2,6 +2,7 @@ package org.ackmark.bench.measure;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -13,14 +14,15 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.SyncCounter;
 import org.ackmark.bench.machine.UsageCounter;
+import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.bench.subject.OpenedLog;
 import org.ackmark.results.Readings;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.store.LogStore;
 
 /**
- * An open log under test together with its load generator, monitored for hangs by a {@link
- * Watchdog}. Not thread-safe.
+ * An open log under test, or its shards, together with the load generators, monitored for hangs by
+ * a {@link Watchdog}. Not thread-safe.
  */
 final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
   private static final long POLL_INTERVAL_NS = 10_000_000;
@@ -28,7 +30,8 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
   /** The kernel updates the time of a running thread at each tick, which may be 10 ms apart. */
   private static final long COMPILER_POLL_NS = 20_000_000;
 
-  private final Target target;
+  private final Targets shards;
+  private final Target target; // the first of them
   private final WriterGroup group;
   private final Watchdog watchdog;
   private final AtomicLong commits;
@@ -37,12 +40,13 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
   private final Optional<SyncCounter> syncs;
   private final long loggedAtStart;
   private final long onDeviceAtStart;
-  private Load load; // null until one is chosen
+  private ShardLoads load; // null until one is chosen
   private long completedAtStart;
   private Readings lone = new Readings();
 
-  private LoadedLog(Target target, WriterGroup group, Watchdog watchdog, AtomicLong commits) {
-    this.target = target;
+  private LoadedLog(Targets shards, WriterGroup group, Watchdog watchdog, AtomicLong commits) {
+    this.shards = shards;
+    this.target = shards.first();
     this.group = group;
     this.watchdog = watchdog;
     this.commits = commits;
@@ -51,7 +55,7 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
     this.device = UsageCounter.of(MeasuredDirectory.of(directory));
     this.syncs =
         SyncCounter.of(directory, KernelFiles.live()).filter(_ -> target.syncsEachCommit());
-    this.loggedAtStart = target.loggedBytes();
+    this.loggedAtStart = shards.loggedBytes();
     this.onDeviceAtStart = device.deviceBytes().orElse(0);
   }
 
@@ -69,34 +73,65 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
       AtomicLong commits,
       int maxRecordBytes)
       throws IOException, InterruptedException {
-    int recordBytes = assignment.log().recordBytes();
     WriterGroup group =
         new WriterGroup(
-            recordBytes, rules.compatible(), rules.scenario(), rules.seed(), maxRecordBytes);
-    watchdog.watch("open");
-    OpenedLog opened = opener.open(assignment.log());
+            assignment.log().recordBytes(),
+            rules.compatible(),
+            rules.poolsValues(),
+            rules.scenario(),
+            rules.seed(),
+            maxRecordBytes);
+    Targets shards = new Targets();
+    try {
+      List<MeasuredLog> logs = assignment.log().shards(rules.scenario().shards());
+      for (int i = 0; i < logs.size(); i++) {
+        watchdog.watch("open");
+        Shard shard = new Shard(i, logs.size());
+        shards.add(filled(assignment, shard, opener.open(logs.get(i)), rules, group, watchdog));
+      }
+      return new LoadedLog(shards, group, watchdog, commits);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      try (shards) {
+        throw e;
+      }
+    } finally {
+      watchdog.rest();
+    }
+  }
+
+  /** Fills a store. Closes it if that fails. */
+  private static Target filled(
+      Assignment assignment,
+      Shard shard,
+      OpenedLog opened,
+      TrialRules rules,
+      WriterGroup group,
+      Watchdog watchdog)
+      throws IOException, InterruptedException {
     // Older builds never clean a store.
     boolean cleans = rules.cleans() && (opened.store() == null || !rules.compatible());
     try {
       if (opened.store() != null) {
         AtomicLong puts = new AtomicLong();
         watchdog.watch("put", puts::get);
-        StoreKeys keys = new StoreKeys(assignment.keys());
+        StoreKeys keys = new StoreKeys(shard.share(assignment.keys()));
         if ((rules.rehearsed() || cleans) && opened.store() instanceof LogStore store) {
-          keys.fillInBatches(store, group.records(), recordBytes, puts::incrementAndGet);
+          keys.fillInBatches(
+              store, group.records(), assignment.log().recordBytes(), puts::incrementAndGet);
         } else {
           keys.fill(opened, group.records(), puts::incrementAndGet);
         }
       }
-      Target target = new Target(assignment, opened, rules.withCleans(cleans), group);
-      return new LoadedLog(target, group, watchdog, commits);
+      return new Target(assignment, shard, opened, rules.withCleans(cleans), group);
     } catch (IOException | InterruptedException | RuntimeException e) {
       try (opened) {
         throw e;
       }
-    } finally {
-      watchdog.rest();
     }
+  }
+
+  Targets shards() {
+    return shards;
   }
 
   Target target() {
@@ -107,7 +142,7 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
     return group;
   }
 
-  Load load() {
+  ShardLoads load() {
     return load;
   }
 
@@ -143,7 +178,8 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
       load.close();
     }
     group.clear();
-    load = kind.on(target, group, smallGroups);
+    load =
+        new ShardLoads(shards.all().stream().map(it -> kind.on(it, group, smallGroups)).toList());
   }
 
   /** Opens the gate, and starts a load on this log. */
@@ -166,7 +202,7 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
     commits.addAndGet(group.completed() - completedAtStart);
     completedAtStart = group.completed();
     watchdog.watch("sync", () -> device.deviceBytes().orElse(0) >> 20);
-    OptionalLong syncedAtNs = target.awaitSynced();
+    OptionalLong syncedAtNs = shards.awaitSynced();
     watchdog.rest();
     return syncedAtNs;
   }
@@ -183,7 +219,7 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
   public void run(long ns, double byteShare) throws IOException, InterruptedException {
     long maxBytes = warmUpLimit.times(byteShare).loggedBytes();
     start(load, ns);
-    await(ns, () -> target.loggedBytes() - loggedAtStart >= maxBytes);
+    await(ns, () -> shards.loggedBytes() - loggedAtStart >= maxBytes);
     stop(load);
     group.writers().getFirst().recorder().take(); // as a window does each second
   }
@@ -193,7 +229,7 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
     return warmUpLimit
         .times(byteShare)
         .isReached(
-            target.loggedBytes() - loggedAtStart,
+            shards.loggedBytes() - loggedAtStart,
             () -> device.deviceBytes().orElse(0) - onDeviceAtStart);
   }
 
@@ -234,7 +270,7 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
   public void close() throws IOException {
     group.setOpen(false);
     watchdog.watch("close");
-    try (target;
+    try (shards;
         Load _ = load) {
       // closes both, even if one fails
     } finally {

@@ -17,6 +17,7 @@ import org.ackmark.bench.machine.WriteModes;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Readings;
 import org.ackmark.results.verdict.CountedSyncs;
+import org.ackmark.wal.store.Bytes;
 
 /**
  * Commits records one at a time, and checks that the disk syncs during each, and does so for this
@@ -124,7 +125,7 @@ record LoneCommits(
       target.write(record);
       failure.complete(null);
     } else if (target.log() == null) {
-      var _ = target.putAsync(record).whenComplete((_, cause) -> failure.complete(cause));
+      var _ = target.putAsync(Bytes.of(record)).whenComplete((_, cause) -> failure.complete(cause));
     } else {
       target.log().commit(target.append(record), (_, cause) -> failure.complete(cause));
     }

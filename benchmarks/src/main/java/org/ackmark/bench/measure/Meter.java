@@ -41,6 +41,7 @@ final class Meter {
   private static final ThreadMXBean THREADS =
       ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
+  private final Targets shards;
   private final Target target;
   private final WriterGroup group;
   private final MeasuredLog log;
@@ -57,6 +58,7 @@ final class Meter {
    */
   Meter(LoadedLog loaded, boolean sharesDisk) {
     this.sharesDisk = sharesDisk;
+    this.shards = loaded.shards();
     this.target = loaded.target();
     this.group = loaded.group();
     this.syncs = loaded.syncs();
@@ -71,7 +73,7 @@ final class Meter {
     Iteration next = new Iteration();
     boolean client = log.replication() != null && log.replication().protocol() == Protocol.ETCD;
     next.fault = fault;
-    next.generator = group.generator;
+    next.balance = new ShardBalance(target.shard().count());
 
     next.series = new TimeSeries(group, log.runDirectory() != null, durationNs, fault);
 
@@ -90,7 +92,7 @@ final class Meter {
         || target.assignment().turns() != null) { // the turns of others would count as outages
       next.phases.stop();
     }
-    next.watch = new IterationWatch(target, group, usage, limit, next.series, next.phases::stop);
+    next.watch = new IterationWatch(shards, group, usage, limit, next.series, next.phases::stop);
     next.cpuBefore = lostCpu.read();
     next.atBegin = iterationCounters();
     iteration = next;
@@ -103,6 +105,7 @@ final class Meter {
       return false;
     }
     group.writers().forEach(Writer::begin);
+    group.busiest().begin();
     now.atResume = workCounters();
     usage.resume();
     now.allCompilersBefore = now.fault ? target.compilerTime() : Optional.empty();
@@ -135,13 +138,17 @@ final class Meter {
     }
     Optional<CompilerTime> compiler = compilerTime();
     usage.pause();
+    now.busiestNs += group.busiest().cpuNs();
+    for (Writer writer : group.writers()) {
+      now.balance.add(writer.shard().index(), writer.commits() + writer.operations(), 1);
+    }
 
     now.compiler =
         now.compiler.flatMap(
             sum -> compiler.flatMap(after -> now.compilerBefore.map(after::since)).map(sum::plus));
     WorkInterval work = WorkInterval.of(group.writers(), stoppedNs);
     WorkInterval paid = syncedAtNs.isPresent() ? work.until(syncedAtNs.getAsLong()) : work;
-    now.writeBack = target.finalWriteBack(work, paid.activeNs() - work.activeNs());
+    now.writeBack = shards.finalWriteBack(work, paid.activeNs() - work.activeNs());
     long overlapNs = now.writeBack.map(FinalWriteBack::overlapNs).orElse(0L);
     now.work = now.work.plus(work.until(paid.startNs() + paid.activeNs() - overlapNs));
     Readings counted = workCounters().since(now.atResume);
@@ -224,6 +231,9 @@ final class Meter {
         .put(Metric.DEVICE_BYTES_PER_COMMIT, used.deviceBytesPer(work.commits()))
         .put(Metric.CPU_NS_PER_COMMIT, used.cpuNsPer(work.commits()))
         .put(Metric.CLIENT_CPU_PERCENT, ended.client == null ? null : ended.client.percent())
+        .put(Metric.GENERATOR_CPU_NS, ended.busiestNs)
+        .put(Metric.SPARE_CORES, spareCores(used, workedNs))
+        .put(Metric.SLOWEST_SHARD_SHARE, ended.balance.slowestShare())
         .put(Metric.WARM_UP_NS, warmUp.warmUpNs())
         .put(Metric.WARM_UP_COMMITS, warmUp.warmUpCommits())
         .put(Metric.WARM_UP_CUT_SHORT, warmUp.cutShort() ? 1 : 0);
@@ -235,6 +245,13 @@ final class Meter {
         ended.series.perSecond(),
         ended.hosts == null ? List.of() : ended.hosts.finish(ended.work.activeNs(), forecast),
         breakdown);
+  }
+
+  private Double spareCores(Usage used, double workedNs) {
+    double cores =
+        Math.min(
+            Runtime.getRuntime().availableProcessors(), lostCpu.quota().orElse(Double.MAX_VALUE));
+    return used.cpuNs().isEmpty() ? null : Math.max(0, cores - used.cpuNs().getAsLong() / workedNs);
   }
 
   private boolean lacksEpoll() {
@@ -273,7 +290,7 @@ final class Meter {
   /** Reads the counters whose growth counts from the start of an iteration to its end. */
   private Readings iterationCounters() {
     Readings now = new Readings().put(Metric.THROTTLED_NS, lostCpu.withheldNs());
-    WalCounters own = target.counters();
+    WalCounters own = shards.counters();
     if (own != null) {
       now.put(Metric.WRITES, own.writes())
           .put(Metric.SYNCS, own.syncs())
@@ -285,9 +302,7 @@ final class Meter {
   /** Reads the counters whose growth counts only while the writers work. */
   private Readings workCounters() {
     Readings now = MemoryCounters.read();
-    long cpuNs =
-        iteration.generator == null ? -1 : THREADS.getThreadCpuTime(iteration.generator.threadId());
-    now.put(Metric.GENERATOR_CPU_NS, cpuNs < 0 ? null : cpuNs);
+
     if (!sharesDisk) {
       syncs.flatMap(SyncCounter::read).ifPresent(it -> now.put(Metric.DEVICE_SYNCS, it.withFua()));
       now.put(Metric.READ_BYTES, ProcessIo.readBytes().orElse(null));
@@ -310,7 +325,8 @@ final class Meter {
   private static final class Iteration {
     boolean fault;
     boolean working;
-    Thread generator; // null if unknown
+    ShardBalance balance;
+    long busiestNs;
     FaultMeter phases;
     TimeSeries series;
     IterationWatch watch;

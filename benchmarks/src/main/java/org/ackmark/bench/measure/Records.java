@@ -13,6 +13,7 @@ import org.ackmark.wal.store.Bytes;
  */
 public final class Records {
   private final RandomBytes[] bySize;
+  private final ValuePool[] pools; // null for a size whose values are copied
   private final IntSupplier draws;
   private final ByteBuffer repeated; // null unless the rules are compatible
   private final Bytes repeatedValue;
@@ -20,11 +21,18 @@ public final class Records {
 
   /** Creates records of one size: each different, or one that is repeated. */
   public Records(int sizeBytes, boolean repeats) {
-    this(new int[] {sizeBytes}, () -> 0, repeats);
+    this(new int[] {sizeBytes}, () -> 0, repeats, false);
   }
 
   /** Creates records of several sizes; {@code draws} gives the index of each next one. */
-  Records(int[] sizesBytes, IntSupplier draws, boolean repeats) {
+  Records(int[] sizesBytes, IntSupplier draws, boolean repeats, boolean poolsValues) {
+    this.pools =
+        IntStream.of(sizesBytes)
+            .mapToObj(bytes ->
+                poolsValues && !repeats && bytes <= ValuePool.MAX_VALUE_BYTES
+                    ? new ValuePool(bytes, sizesBytes.length)
+                    : null)
+            .toArray(ValuePool[]::new);
     this.bySize = IntStream.of(sizesBytes).mapToObj(RandomBytes::new).toArray(RandomBytes[]::new);
     this.draws = draws;
     this.repeated = repeats ? bySize[0].next() : null;
@@ -47,8 +55,15 @@ public final class Records {
     return lastSize;
   }
 
-  /** Returns a new value, as a program would allocate one for each put. */
+  /** Like {@link #next()}, as a value for a store. */
   Bytes nextValue() {
-    return repeated == null ? Bytes.of(next()) : Handicap.GIVEN.carried(repeatedValue);
+    lastSize = draws.getAsInt();
+    return nextValue(lastSize);
+  }
+
+  /** Like {@link #next(int)}, as a value for a store. */
+  public Bytes nextValue(int size) {
+    Bytes ready = pools[size] == null ? repeatedValue : pools[size].next();
+    return ready == null ? Bytes.of(next(size)) : Handicap.GIVEN.carried(ready);
   }
 }

@@ -23,6 +23,7 @@ import org.ackmark.wal.store.LogStore;
  */
 public final class Target implements CommitTarget, AutoCloseable {
   private final Assignment assignment;
+  private final Shard shard;
   private final LogSpec spec;
   private final OpenedLog opened;
   private final Wal log; // null under a store
@@ -35,15 +36,18 @@ public final class Target implements CommitTarget, AutoCloseable {
   private final long recordsPerSnapshot;
   private boolean replicaIsSilent;
 
-  Target(Assignment assignment, OpenedLog opened, TrialRules rules, WriterGroup group) {
-    this.roomRecords = rules.roomRecords();
+  /** The assignment and the rules are those of all shards together. */
+  Target(
+      Assignment assignment, Shard shard, OpenedLog opened, TrialRules rules, WriterGroup group) {
+    this.shard = shard;
+    this.roomRecords = Math.ceilDiv(rules.roomRecords(), shard.count());
     this.recordsPerSnapshot = rules.recordsPerSnapshot();
     this.assignment = assignment;
     this.spec = assignment.log().spec();
     this.opened = opened;
     this.log = opened.log();
     this.foreign = spec.provider().isPresent();
-    this.keys = new StoreKeys(assignment.keys());
+    this.keys = new StoreKeys(shard.share(assignment.keys()));
     CleanedLog cleaned =
         opened.store() instanceof LogStore store
             ? new CleanedLog.UnderStore(store)
@@ -55,7 +59,12 @@ public final class Target implements CommitTarget, AutoCloseable {
         rules.cleans()
                 && cleaned != null
                 && (foreign ? !spec.grows() : spec.fileMethod().isPresent())
-            ? new Cleaner(cleaned, writeBack, spec, assignment.log().recordBytes(), group)
+            ? new Cleaner(
+                cleaned,
+                writeBack,
+                spec.onShards(shard.count()),
+                assignment.log().recordBytes(),
+                group)
             : null;
   }
 
@@ -86,13 +95,18 @@ public final class Target implements CommitTarget, AutoCloseable {
     if (log != null) {
       log.commit(append(record));
     } else {
-      admittedStore().put(keys.random(), Bytes.of(record));
+      put(Bytes.of(record));
     }
   }
 
+  /** Puts a value under a random key of the store. Blocks until it is acknowledged. */
+  public void put(Bytes value) throws IOException, InterruptedException {
+    admittedStore().put(keys.random(), value);
+  }
+
   /** Puts a value under a random key of the store. Blocks only while there is no room for it. */
-  public CompletionStage<Boolean> putAsync(ByteBuffer value) throws IOException {
-    return admittedStore().putAsync(keys.random(), Bytes.of(value));
+  public CompletionStage<Boolean> putAsync(Bytes value) throws IOException {
+    return admittedStore().putAsync(keys.random(), value);
   }
 
   private KeyValue admittedStore() throws IOException {
@@ -148,6 +162,15 @@ public final class Target implements CommitTarget, AutoCloseable {
     return assignment;
   }
 
+  @Override
+  public Shard shard() {
+    return shard;
+  }
+
+  StoreKeys keys() {
+    return keys;
+  }
+
   LogSpec spec() {
     return spec;
   }
@@ -160,6 +183,11 @@ public final class Target implements CommitTarget, AutoCloseable {
   @Override
   public boolean acknowledgesConcurrently() {
     return foreign;
+  }
+
+  /** Returns whether {@link #awaitSynced} has a result. */
+  boolean awaitsSyncs() {
+    return paysWriteBack || (cleaner != null && spec.syncsOnlyOnRequest());
   }
 
   /** See {@link Cleaner#awaitSynced} and {@link WriteBack}. */

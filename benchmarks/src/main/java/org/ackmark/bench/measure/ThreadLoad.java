@@ -15,11 +15,16 @@ final class ThreadLoad implements Load {
   private final List<Writer> writers;
   private final List<Thread> threads = new ArrayList<>();
 
-  ThreadLoad(Thread.Builder builder, WriterOperation work, WriterGroup group, int threadCount) {
+  ThreadLoad(
+      Thread.Builder builder,
+      WriterOperation work,
+      WriterGroup group,
+      Shard shard,
+      int threadCount) {
     this.builder = builder.name("ackmark-caller");
     this.work = work;
     this.group = group;
-    this.writers = Stream.generate(group::add).limit(threadCount).toList();
+    this.writers = Stream.generate(() -> group.add(shard)).limit(threadCount).toList();
   }
 
   @Override

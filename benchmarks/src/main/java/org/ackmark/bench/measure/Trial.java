@@ -1,6 +1,7 @@
 package org.ackmark.bench.measure;
 
 import java.io.IOException;
+import java.util.List;
 import org.ackmark.bench.replicas.Forecast;
 import org.ackmark.bench.replicas.Outage;
 import org.ackmark.bench.replicas.Replicas;
@@ -71,6 +72,11 @@ public final class Trial implements AutoCloseable {
     }
   }
 
+  public List<Target> shards() {
+    return log.shards().all();
+  }
+
+  /** Returns the log, or its first shard. */
   public Target target() {
     return log.target();
   }
@@ -90,7 +96,7 @@ public final class Trial implements AutoCloseable {
   }
 
   /** Returns the load with which the log was warmed up. */
-  public Load load() {
+  public ShardLoads load() {
     return log.load();
   }
 

@@ -28,6 +28,8 @@ import org.ackmark.bench.subject.LogSpec;
  * @param roomRecords if positive, a store takes snapshots by itself, and the writers wait while
  *     more records than this await one
  * @param recordsPerSnapshot after about how many records such a store takes a snapshot; otherwise 0
+ * @param poolsValues whether the values of puts are made beforehand, which released builds do not
+ *     do
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @RecordBuilder
@@ -44,7 +46,8 @@ public record TrialRules(
     boolean warmsInTurns,
     boolean paysWriteBack,
     long roomRecords,
-    long recordsPerSnapshot)
+    long recordsPerSnapshot,
+    boolean poolsValues)
     implements TrialRulesBuilder.With {
   /** The system property that passes the rules to a JVM of JMH. */
   public static final String PROPERTY = "ackmark.rules";
@@ -68,6 +71,7 @@ public record TrialRules(
     return TrialRulesBuilder.builder()
         .warmUp(warmUp)
         .cleans(cleans)
+        .poolsValues(true)
         .stuckAfterNs(Watchdog.timeoutNs())
         .scenario(Scenario.PLAIN)
         .build();

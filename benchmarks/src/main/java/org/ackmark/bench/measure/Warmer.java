@@ -137,8 +137,17 @@ final class Warmer {
     } else {
       System.setProperty(Logs.EXPECTED_BYTES, Long.toString(which.warmUpBytes() + which.bytes()));
     }
-    int maxRecordBytes = which.equals(assignment) ? Integer.MAX_VALUE : ScratchLog.MAX_RECORD_BYTES;
-    return LoadedLog.open(which, rules, opener, watchdog, commits, maxRecordBytes);
+    TrialRules own = rules.withPoolsValues(rules.poolsValues() && usesStore());
+    if (which.equals(assignment)) {
+      return LoadedLog.open(which, own, opener, watchdog, commits, Integer.MAX_VALUE);
+    }
+    TrialRules single =
+        own.withScenario(rules.scenario().onShards(1)); // all shards run the same code
+    return LoadedLog.open(which, single, opener, watchdog, commits, ScratchLog.MAX_RECORD_BYTES);
+  }
+
+  private boolean usesStore() {
+    return kind.name().startsWith("store-");
   }
 
   private boolean isBuiltIn() {
@@ -151,7 +160,7 @@ final class Warmer {
   }
 
   private void inMemory(long deadlineNs, Stage stage) throws InterruptedException {
-    if (!isBuiltIn() && kind.name().startsWith("store-")) {
+    if (!isBuiltIn() && usesStore()) {
       return; // it may write a page for each put, and so fill the memory
     }
     String likelyBytes =

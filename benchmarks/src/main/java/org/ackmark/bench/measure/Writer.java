@@ -18,16 +18,22 @@ public final class Writer {
   private final AtomicLong completed = new AtomicLong();
   private final SplittableRandom random;
 
-  private final BreakdownRecorder breakdown; // null for a plain load
+  private final Shard shard;
+  private final BreakdownRecorder.Part breakdown; // null for a plain load
   private long commits;
   private long operations;
   private long firstStartNs = Long.MAX_VALUE;
   private long lastEndNs;
 
-  Writer(Records records, int number, BreakdownRecorder breakdown) {
+  Writer(Records records, int number, Shard shard, BreakdownRecorder.Part breakdown) {
+    this.shard = shard;
     this.breakdown = breakdown;
     this.records = records;
     this.random = new SplittableRandom(number);
+  }
+
+  public Shard shard() {
+    return shard;
   }
 
   public ByteBuffer record() {

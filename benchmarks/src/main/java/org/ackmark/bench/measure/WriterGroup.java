@@ -15,7 +15,7 @@ import org.ackmark.results.latency.Timing;
 
 /**
  * The state shared by the writers of a benchmark trial: the writer list, the flag that starts and
- * stops them, and the first failure. Thread-safe.
+ * stops them, and the first failure. A commit only reads the flag. Thread-safe.
  */
 public final class WriterGroup {
   private final int[] sizesBytes;
@@ -24,24 +24,27 @@ public final class WriterGroup {
   private final BurstClock bursts = new BurstClock();
   private final BreakdownRecorder breakdown; // null for a plain load
   private final boolean repeatsRecord;
+  private final boolean poolsValues;
+  private final BusiestThread busiest = new BusiestThread();
   private final List<Writer> writers = new CopyOnWriteArrayList<>();
   private final List<LatencyRecorder> responses = new CopyOnWriteArrayList<>();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private volatile boolean open;
 
-  /**
-   * The thread that has last made the load of all writers; null if each has its own. Read while
-   * they are idle.
-   */
-  Thread generator;
-
   /** Creates a closed group without writers. */
   public WriterGroup(int recordBytes, boolean repeatsRecord) {
-    this(recordBytes, repeatsRecord, Scenario.PLAIN, 0, Integer.MAX_VALUE);
+    this(recordBytes, repeatsRecord, false, Scenario.PLAIN, 0, Integer.MAX_VALUE);
   }
 
   /** Mixed sizes replace {@code recordBytes}, but are cut to {@code maxBytes}. */
-  WriterGroup(int recordBytes, boolean repeatsRecord, Scenario scenario, long seed, int maxBytes) {
+  WriterGroup(
+      int recordBytes,
+      boolean repeatsRecord,
+      boolean poolsValues,
+      Scenario scenario,
+      long seed,
+      int maxBytes) {
+    this.poolsValues = poolsValues;
     this.sizes = scenario.sizes();
     this.sizesBytes =
         sizes == null
@@ -58,8 +61,10 @@ public final class WriterGroup {
   }
 
   /** Adds a writer, whose times are service times. */
-  public synchronized Writer add() {
-    Writer writer = new Writer(records(), writers.size() + 1, breakdown);
+  public synchronized Writer add(Shard shard) {
+    Writer writer =
+        new Writer(
+            records(), writers.size() + 1, shard, breakdown == null ? null : breakdown.of(shard));
     writers.add(writer);
     return writer;
   }
@@ -73,12 +78,16 @@ public final class WriterGroup {
 
   /** Returns records for a thread that sends, but has no writer of its own. */
   public Records records() {
-    return new Records(sizesBytes, draws(seeds.getAndIncrement()), repeatsRecord);
+    return new Records(sizesBytes, draws(seeds.getAndIncrement()), repeatsRecord, poolsValues);
   }
 
   /** Returns the indexes of record sizes that a seed gives. Not thread-safe. */
   public IntSupplier draws(long seed) {
     return sizes == null ? () -> 0 : sizes.draws(seed);
+  }
+
+  public BusiestThread busiest() {
+    return busiest;
   }
 
   public BurstClock bursts() {

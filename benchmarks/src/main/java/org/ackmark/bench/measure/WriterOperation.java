@@ -47,7 +47,7 @@ public interface WriterOperation {
 
   static WriterOperation put(Target target) {
     KeyValue store = target.opened().store();
-    StoreKeys keys = new StoreKeys(target.assignment().keys());
+    StoreKeys keys = target.keys();
     return writer -> {
       Bytes key = keys.key(writer.choose(keys.count()));
       Bytes value = writer.value();
@@ -62,7 +62,7 @@ public interface WriterOperation {
 
   static WriterOperation get(Target target) {
     KeyValue store = target.opened().store();
-    StoreKeys keys = new StoreKeys(target.assignment().keys());
+    StoreKeys keys = target.keys();
     return writer -> {
       Bytes key = keys.key(writer.choose(keys.count()));
       long start = System.nanoTime();
@@ -73,7 +73,7 @@ public interface WriterOperation {
 
   static WriterOperation scan(Target target) {
     KeyValue store = target.opened().store();
-    StoreKeys keys = new StoreKeys(target.assignment().keys());
+    StoreKeys keys = target.keys();
     return writer -> {
       int first = writer.choose(keys.count());
       long start = System.nanoTime();
@@ -85,7 +85,7 @@ public interface WriterOperation {
   /** Gets in {@code getPercent} of 100 operations, puts otherwise. Only puts are timed. */
   static WriterOperation mix(Target target) {
     KeyValue store = target.opened().store();
-    StoreKeys keys = new StoreKeys(target.assignment().keys());
+    StoreKeys keys = target.keys();
     WriterOperation put = put(target);
     int getPercent = target.assignment().getPercent();
 

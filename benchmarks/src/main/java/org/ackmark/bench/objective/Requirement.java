@@ -112,6 +112,12 @@ public record Requirement(
     return LogSpec.of(options).mayLose(crash.crashClass()).within(maxLoss);
   }
 
+  /** Returns a copy with the loss that each of so many logs may have. */
+  public Requirement withLossPerShard(int shards) {
+    return new Requirement(
+        slo, ratePerSecond, maxLoss.perShard(shards), crash, replicas, recoverWithinNs);
+  }
+
   /** Returns a copy whose zones have the routes that were measured to real hosts. */
   public Requirement with(MeasuredRoutes routes) {
     Optional<ReplicaTerms> measured =

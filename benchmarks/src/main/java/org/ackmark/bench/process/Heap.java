@@ -47,6 +47,11 @@ public record Heap(long bytes) {
         Math.min(Math.max(least, ROOM_FACTOR * liveBytes), Runtime.getRuntime().maxMemory()));
   }
 
+  /** Returns a heap with room for so many more bytes that never become garbage. */
+  public Heap plus(long moreBytes) {
+    return new Heap(Math.min(bytes + moreBytes, Runtime.getRuntime().maxMemory()));
+  }
+
   /** Returns the heap of a follower. Several may share a machine with their leader. */
   public static Heap ofFollower() {
     long usual = Math.min(USUAL_BYTES, MEMORY_BYTES / MAX_MEMORY_SHARE);

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Label;
@@ -65,6 +66,23 @@ public final class KnobValues {
   /** Returns the options with one value of each change, as the library would take them. */
   public static WalOptions exactly(List<Change> changes, WalOptions options) {
     return new KnobValues(Overrides.read(changes), false).on(options).getFirst().options();
+  }
+
+  /** Returns the names in {@link WalOptions} of the settings that these changes give. */
+  public static Set<String> fixedBy(List<Change> changes) {
+    return new KnobValues(Overrides.read(changes)).fixed();
+  }
+
+  /** Returns the names in {@link WalOptions} of the settings that the user has given. */
+  Set<String> fixed() {
+    return Knob.ALL.stream()
+        .filter(knob ->
+            section(knob.section())
+                .node(knob.key())
+                .filter(it -> !ProfileSource.isBuiltIn(it.place()))
+                .isPresent())
+        .map(Knob::setting)
+        .collect(Collectors.toSet());
   }
 
   /** Returns a limit in bytes that leaves it to a limit in time when a log syncs. */

@@ -106,6 +106,20 @@ public record Parameter<T>(
       number("writers", Benchmark::hasWriters, Rule.wholeNumber(1, 65_536), 1, _ -> "")
           .setBy("--writers", "N", "Number of records in flight, or several such as 1,64.");
 
+  /** Number of independent logs or stores, among which the writers and the keys are divided. */
+  public static final Parameter<Long> SHARDS =
+      number(
+              org.ackmark.results.Point.SHARDS,
+              Benchmark::hasWriters,
+              Rule.wholeNumber(1, 1024),
+              1,
+              shards -> "shards-" + shards)
+          .setBy(
+              "--shards",
+              "N",
+              "Divide the load among this many independent logs on the disk, or compare several"
+                  + " numbers such as 1,4,16 (default: 1).");
+
   /** Mixed sizes, whose list would be too long for a file name. */
   public static final Parameter<SizeMix> RECORD_SIZES =
       new Parameter<>(
@@ -154,6 +168,7 @@ public record Parameter<T>(
           BACKGROUND_WRITER,
           SNAPSHOTS,
           WRITERS,
+          SHARDS,
           RECORD_SIZES,
           BURSTS,
           BACKGROUND);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.NearestName;
@@ -106,6 +107,16 @@ public record Profile(
     return workloads.stream().flatMap(w -> w.points(variants).stream()).distinct().toList();
   }
 
+  /** Returns the log of a point as it is without shards. */
+  public LogSpec unsharded(Point point) {
+    return point.log().shards() == 1
+        ? point.log()
+        : logs().stream()
+            .filter(it -> it.name().equals(point.log().name()))
+            .findFirst()
+            .orElseThrow();
+  }
+
   /** Returns the limits at which a point's window and its warm-up end. */
   public Limits limitsOf(Point point) {
     if (!limits.sustains(point)) {
@@ -172,7 +183,8 @@ public record Profile(
     boolean core = limits.sustainNs() > 0;
     providers.stream()
         .map(core ? LogSpec::underCoreStore : LogSpec::of)
-        .forEach(log -> all.add(new ProfileEntry(log, ProfileEntry.DEFAULT_METRIC, log.name())));
+        .forEach(log ->
+            all.add(new ProfileEntry(log, ProfileEntry.DEFAULT_METRIC, log.name(), Set.of())));
     return withVariants(all)
         .withWorkloads(workloads.stream().map(w -> w.withForeignLogs(providers, core)).toList());
   }
@@ -189,6 +201,11 @@ public record Profile(
 
   /** Returns a sentence for each variant or benchmark that was left out. */
   public List<String> notes() {
+    Stream<String> idleShards =
+        workloads.stream()
+            .filter(Workload::lacksWriters)
+            .limit(1)
+            .map(_ -> "rows with fewer writers than shards are left out");
     Stream<String> onlyAlone =
         variants.stream()
             .filter(entry ->
@@ -206,7 +223,7 @@ public record Profile(
     return Stream.concat(
             leftOut.entrySet().stream()
                 .map(each -> each.getKey() + " is left out: " + each.getValue()),
-            onlyAlone)
+            Stream.concat(onlyAlone, idleShards))
         .toList();
   }
 

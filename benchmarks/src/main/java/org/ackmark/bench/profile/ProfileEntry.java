@@ -1,5 +1,6 @@
 package org.ackmark.bench.profile;
 
+import java.util.Set;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Metric;
 
@@ -11,8 +12,9 @@ import org.ackmark.results.Metric;
  * @param primaryMetric the metric that is checked for performance regressions, which is chosen
  *     before the run starts
  * @param listedAs its label without the values that lists of settings have added
+ * @param fixed the settings that the user has chosen, and not a built-in profile
  */
-record ProfileEntry(LogSpec log, Metric primaryMetric, String listedAs) {
+record ProfileEntry(LogSpec log, Metric primaryMetric, String listedAs, Set<String> fixed) {
   static final Metric DEFAULT_METRIC = Metric.COMMITS_PER_SECOND;
 
   String label() {

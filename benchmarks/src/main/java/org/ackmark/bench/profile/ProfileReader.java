@@ -18,6 +18,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.subject.Sharding;
 
 /**
  * Reads a benchmark profile and the profiles that it extends. Each error is a {@link
@@ -258,7 +259,24 @@ public final class ProfileReader {
     if (workloads.stream().allMatch(each -> each.engines().isEmpty())) { // they use no variant
       variants.forEach(variant -> requireUsed(used, variant, fields.placeOf("workloads")));
     }
+    requireWriters(workloads);
+    workloads.removeIf(
+        it -> it.lacksWriters() && it.measuredShards().count() == 0); // nothing to compare
     return workloads.stream().filter(w -> !w.variants().isEmpty()).toList();
+  }
+
+  private static void requireWriters(List<Workload> workloads) {
+    workloads.stream()
+        .flatMapToLong(it -> it.numbers(Parameter.SHARDS))
+        .filter(shards ->
+            shards > 1
+                && workloads.stream()
+                    .flatMapToLong(Workload::measuredShards)
+                    .noneMatch(it -> it == shards))
+        .max()
+        .ifPresent(shards -> {
+          throw Sharding.withoutWriters(shards);
+        });
   }
 
   private static List<ProfileEntry> run(List<ProfileEntry> variants, List<Workload> workloads) {

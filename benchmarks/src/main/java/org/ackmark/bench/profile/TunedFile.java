@@ -42,6 +42,10 @@ public final class TunedFile {
       Pattern.compile(
           "(?m)^(?:# replication: |\\h*#+\\h*(?i:replication)\\h*:(?=\\h*\\S+-[0-9]))(.*)");
 
+  /** A comment, because {@code WalOptions.read} refuses unknown keys. */
+  private static final Pattern SHARDS =
+      Pattern.compile("(?mi)^\\h*#+\\h*shards\\h*:\\h*[\"']?([0-9]+)[\"']?\\h*(#.*)?$");
+
   private TunedFile() {}
 
   /** Writes and syncs the file, unless no setting meets the objective. */
@@ -64,6 +68,9 @@ public final class TunedFile {
     if (result.best().replication() != null) {
       lines.add(REPLICATION + ": " + result.best().replication());
     }
+    if (result.best().shards() != null) {
+      lines.add("# shards: " + result.best().shards());
+    }
     Map<String, String> options = result.best().options();
     boolean quoted = options.containsKey(LOG);
     options.forEach(
@@ -82,6 +89,15 @@ public final class TunedFile {
     return TextFile.read(file, "file of settings")
         .lines()
         .anyMatch(line -> line.startsWith(LOG + ": \""));
+  }
+
+  /** Returns the number of shards in that file; empty for a single log. Blocks while it reads. */
+  public static Optional<String> shards(Path file) {
+    return SHARDS
+        .matcher(TextFile.read(file, "file of settings"))
+        .results()
+        .map(it -> it.group(1))
+        .findFirst();
   }
 
   /** Returns the replication in that file; empty for a single log. Blocks while it reads. */

@@ -90,12 +90,15 @@ record VariantReader(Mapping profile, Mapping overrides) {
 
     String label =
         fields.one("label", LABEL.demanding(l -> fits(l, variant), OWN_NAME), variant.label());
-    return new KnobValues(profile.under(entry).under(overrides))
-        .on(WalOptions.of(variant)).stream()
-            .map(it ->
-                new ProfileEntry(
-                    LogSpec.of(label + it.suffix(), it.options()), metric(entry), label))
-            .toList();
+    KnobValues values = new KnobValues(profile.under(entry).under(overrides));
+    return values.on(WalOptions.of(variant)).stream()
+        .map(it ->
+            new ProfileEntry(
+                LogSpec.of(label + it.suffix(), it.options()),
+                metric(entry),
+                label,
+                values.fixed()))
+        .toList();
   }
 
   private static boolean fits(String label, Variant variant) {

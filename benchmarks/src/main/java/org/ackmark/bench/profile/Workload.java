@@ -9,10 +9,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.Sharding;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.spi.LogProvider;
@@ -119,7 +121,9 @@ record Workload(
     List<Point> points = new ArrayList<>();
     for (ProfileEntry entry : entries) {
       if (variants.contains(entry.label())) {
-        points.addAll(pointsOf(placed(entry.log())));
+        pointsOf(placed(entry.log())).stream()
+            .filter(it -> it.writers() >= it.value(Parameter.SHARDS))
+            .forEach(it -> points.add(sharded(it, entry)));
       }
     }
     for (String engine : engines()) {
@@ -132,6 +136,27 @@ record Workload(
                   .toList()));
     }
     return points;
+  }
+
+  private static Point sharded(Point point, ProfileEntry entry) {
+    int shards = Math.toIntExact(point.value(Parameter.SHARDS));
+    return point.on(new Sharding(shards, point.recordBytes(), entry.fixed()).of(point.log()));
+  }
+
+  LongStream numbers(Parameter<Long> parameter) {
+    return values.get(parameter).stream().mapToLong(Long.class::cast);
+  }
+
+  /** Returns whether a combination is left out, because a shard would have no writer. */
+  boolean lacksWriters() {
+    return numbers(Parameter.SHARDS)
+        .anyMatch(shards -> numbers(Parameter.WRITERS).anyMatch(it -> it < shards));
+  }
+
+  /** Returns the numbers of shards above 1 for which it has enough writers. */
+  LongStream measuredShards() {
+    return numbers(Parameter.SHARDS)
+        .filter(shards -> shards > 1 && numbers(Parameter.WRITERS).anyMatch(it -> it >= shards));
   }
 
   /** A third-party log runs only alone, and so does a log whose own level keeps nothing. */

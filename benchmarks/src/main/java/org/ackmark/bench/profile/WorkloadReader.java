@@ -15,6 +15,7 @@ import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.scenario.SizeMix;
+import org.ackmark.bench.subject.Sharding;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Level;
@@ -45,6 +46,9 @@ record WorkloadReader(
             : reachable(replicated, fields, variants(benchmark, fields));
     Map<Parameter<?>, List<?>> values = new HashMap<>();
     Parameter.ALL.forEach(each -> values.put(each, each.read(fields)));
+    if (!replicated.isEmpty() && !values.get(Parameter.SHARDS).equals(List.of(1L))) {
+      throw new UsageException(fields.placeOf(Parameter.SHARDS.key()), Sharding.NO_REPLICAS);
+    }
     if (values.get(Parameter.SNAPSHOTS).contains(1L)
         && (replicated.stream().anyMatch(on -> on.protocol() != Protocol.LOG)
             || run.stream().anyMatch(this::isWithoutFiles))) {

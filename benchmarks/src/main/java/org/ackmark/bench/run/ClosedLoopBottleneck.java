@@ -48,7 +48,9 @@ record ClosedLoopBottleneck(
    */
   Limit of(LogSpec log, Cost cost, TrialResult result, Double syncNs, Long smallSyncNs) {
     double syncs = perSecond(cost, cost.syncsPerCommit());
-    double busyShare = syncNs == null ? 0 : Math.min(1, syncs * syncNs / 1e9);
+    double serialShare = syncNs == null ? 0 : syncs * syncNs / 1e9;
+    // Syncs that overlap slow each other, so that each shard then waits for the disk all the time.
+    double busyShare = serialShare >= 1 ? 1 : serialShare / log.shards();
     double logBytes = perSecond(cost, cost.bytesPerCommit());
     MachineUse machine =
         new MachineUse(
@@ -66,7 +68,16 @@ record ClosedLoopBottleneck(
     boolean seenWhole = syncNs != null;
     LogUse use =
         new LogUse(
-            syncs, logBytes, busyShare, null, null, smallSyncNs, commitsWait, mapped, seenWhole);
+            syncs,
+            logBytes,
+            busyShare,
+            null,
+            null,
+            smallSyncNs,
+            commitsWait,
+            mapped,
+            seenWhole,
+            log.shards());
     Limit seen = machine.limitOfRate(use);
     return log.replication()
         .filter(_ -> seen.cause() == Limit.Cause.UNKNOWN)

@@ -201,7 +201,11 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes, long likelyBytes)
       WalOptions options = point.log().options().orElseThrow();
       long spares = Math.max(options.spareSegments(), SPARE_SEGMENTS);
       boolean prepared = options.preallocation() == Preallocation.PREPARED;
-      return prepared ? logged + storedBytes(point) + (double) spares * options.segmentBytes() : 0;
+      return prepared
+          ? logged
+              + storedBytes(point)
+              + (double) spares * point.log().shards() * options.segmentBytes()
+          : 0;
     }
 
     private static double filledBytes(Point point) {
@@ -217,7 +221,8 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes, long likelyBytes)
       WalOptions options = point.log().options().get();
       return switch (options.preallocation()) {
         case APPEND, SPARSE -> 0;
-        case ZERO_FILLED, RECYCLED, PREPARED -> (double) SEGMENTS_FILLED * options.segmentBytes();
+        case ZERO_FILLED, RECYCLED, PREPARED ->
+            (double) SEGMENTS_FILLED * point.log().shards() * options.segmentBytes();
       };
     }
 
@@ -249,7 +254,10 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes, long likelyBytes)
         return 0;
       }
       long stored = new LogSpace(point, limits, compared).maxBytes();
-      double spare = (double) SPARE_SEGMENTS * point.log().options().orElseThrow().segmentBytes();
+      double spare =
+          (double) SPARE_SEGMENTS
+              * point.log().shards()
+              * point.log().options().orElseThrow().segmentBytes();
       return point.log().replicas() * (stored + spare);
     }
   }

@@ -63,7 +63,7 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
     List<String> arguments = new ArrayList<>(host.jvmArguments());
     arguments.add(JvmAssignment.argument(assignment));
     arguments.add(JvmAssignment.argument(TrialRules.PROPERTY, rules));
-    arguments.add("-D" + Logs.LIKELY_BYTES + "=" + likelyBytes);
+    arguments.add("-D" + Logs.LIKELY_BYTES + "=" + likelyBytes / point.log().shards());
     long beforeNs =
         likelyBytes * FILL_NS_PER_BYTE
             + rules.warmUp().maxNs(point.log(), true)
@@ -79,7 +79,9 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
 
   private List<String> words(Point point, Assignment assignment, Iterations iterations) {
     List<String> words = new ArrayList<>(benchmarkWords(point));
-    words.addAll(List.of("-p", "variant=" + assignment.label()));
+    // A parameter of its own would change the identity of all other results in JMH's file.
+    String shards = point.log().shards() == 1 ? "" : "-shards-" + point.log().shards();
+    words.addAll(List.of("-p", "variant=" + assignment.label() + shards));
     words.addAll(List.of("-p", "recordBytes=" + assignment.log().recordBytes()));
     words.addAll(List.of("-f", host.forks() ? "1" : "0", "-foe", "true", "-to", ITERATION_TIMEOUT));
     if (host.forks()) { // the worker only waits for its fork, and needs no such heap

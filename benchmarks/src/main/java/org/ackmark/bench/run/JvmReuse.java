@@ -2,6 +2,7 @@ package org.ackmark.bench.run;
 
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.bench.measure.ShardNeeds;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.process.Heap;
@@ -82,14 +83,21 @@ record JvmReuse(MeasurementMethod method, Profile profile) {
     return rehearsalNs() + replicatedWarmUpNs() > 0 || profile.blocks() <= MAX_SHARING_BLOCKS;
   }
 
+  ShardNeeds shardNeeds() {
+    return profile.points().stream()
+        .map(it -> ShardNeeds.ofClosedLoop(it.log(), it.scenario()))
+        .reduce(ShardNeeds.NONE, ShardNeeds::max);
+  }
+
   /** Returns the heap of every measuring JVM, which suits the largest store. */
   Heap heap() {
     return Heap.holding(
-        profile.points().stream()
-            .filter(it -> it.benchmark().usesStore())
-            .mapToLong(LogSpace::storedBytes)
-            .max()
-            .orElse(0));
+            profile.points().stream()
+                .filter(it -> it.benchmark().usesStore())
+                .mapToLong(LogSpace::storedBytes)
+                .max()
+                .orElse(0))
+        .plus(shardNeeds().heapBytes());
   }
 
   /**
@@ -98,7 +106,7 @@ record JvmReuse(MeasurementMethod method, Profile profile) {
    */
   String jvm(Point point) {
     return rehearses(point) && point.log().options().isPresent()
-        ? new LogFiles(point.log().on(Optional.empty())).kind()
+        ? new LogFiles(profile.unsharded(point).on(Optional.empty())).kind()
         : WarmWorkers.key(point.log());
   }
 

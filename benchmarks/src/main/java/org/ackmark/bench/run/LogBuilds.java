@@ -3,10 +3,12 @@ package org.ackmark.bench.run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.process.Plugin;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.Sharding;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
@@ -27,7 +29,7 @@ record LogBuilds(LogBuild base, LogBuild candidate, List<String> names) {
       return log;
     }
     return base.log(log.name())
-        .map(LogSpec::of)
+        .map(it -> new Sharding(log.shards(), 0, Set.of()).of(LogSpec.of(it)))
         .orElseGet(() -> LogSpec.missing(own.get(), "the base has no log '" + log.name() + "'"));
   }
 

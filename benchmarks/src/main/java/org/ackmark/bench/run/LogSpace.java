@@ -176,7 +176,7 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
     LogSpec log = point.log();
     if (limits.sustains(point)) { // the segments that such a store keeps in the long run
       return log.options()
-          .map(it -> Math.max(0, roomBytes() - STOCK_SEGMENTS * it.segmentBytes()))
+          .map(it -> Math.max(0, roomBytes() - STOCK_SEGMENTS * log.shards() * it.segmentBytes()))
           .orElse(0L);
     }
     Long syncNs = floors.referenceP50Ns();
@@ -193,6 +193,8 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
     // A direct write takes whole blocks, however few records it holds.
     return Math.min(
         maxBytes(),
-        (long) (syncs * (point.writers() * (double) point.recordBytes() + BLOCK_BYTES)));
+        (long)
+            (syncs
+                * (point.writers() * (double) point.recordBytes() + log.shards() * BLOCK_BYTES)));
   }
 }

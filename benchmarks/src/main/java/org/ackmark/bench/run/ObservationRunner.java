@@ -187,7 +187,7 @@ record ObservationRunner(
             .filter(it -> it.variant().policy() != Variant.Policy.PER_COMMIT)
             .isPresent();
     // Writers may split into two groups that sync in turn.
-    double commitsPerSync = groups ? Math.max(1, point.writers() / 2.0) : 1;
+    double commitsPerSync = groups ? Math.max(1, point.writers() / 2.0 / point.log().shards()) : 1;
     double neededNs = SYNC_TIME_MARGIN * Quantile.P99.minCount() * syncNs / commitsPerSync;
     return Math.clamp((long) neededNs, timeNs, timeNs + Trial.MAX_EXTENSION_NS);
   }
@@ -270,6 +270,7 @@ record ObservationRunner(
     TrialRules rules =
         TrialRules.of(warmUp, LogSpace.isCleaned(subject.point()))
             .with(scenario, recording.run().seed(), recording.backgroundFolder(scenario))
+            .withPoolsValues(subject.arm() == null)
             .withWarmsInTurns(warmsInTurns(subject))
             .withPaysWriteBack(subject.arm() == null && space.paysWriteBack())
             .withRoomRecords(space.roomRecords())

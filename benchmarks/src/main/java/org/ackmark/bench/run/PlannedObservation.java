@@ -59,12 +59,15 @@ record PlannedObservation(int block, int position, Point point, String arm) {
 
   /**
    * Returns the probe setting for its device floor: one write of all bytes that the writers have in
-   * flight, and its sync. Empty for several replicas, because their syncs overlap.
+   * flight, and its sync. Empty for several replicas or shards, because their syncs overlap.
    */
   Optional<Setting> floor() {
     long groupBytes = point().writers() * point().recordBytes();
     boolean synced = log().guarantee() == Guarantee.POWER_LOSS;
-    boolean commits = point().benchmark() == Benchmark.COMMIT && log().replication().isEmpty();
+    boolean commits =
+        point().benchmark() == Benchmark.COMMIT
+            && log().replication().isEmpty()
+            && log().shards() == 1;
     if (!synced || !commits || groupBytes > MAX_PROBED_BYTES || log().fileMethod().isEmpty()) {
       return Optional.empty();
     }

@@ -47,7 +47,7 @@ record ReplicaPowerCuts(List<Case> cases, List<LogSpec> stores, long casesNs) {
     Stream<LogSpec> alone =
         plan.profile().points().stream()
             .filter(point -> point.benchmark().usesStore() || point.log().lossWindow().isLimited())
-            .map(Point::log)
+            .map(plan.profile()::unsharded)
             .filter(plan.powerCutVariants()::contains);
     long variants = logs.stream().map(LogSpec::name).distinct().count();
     return new ReplicaPowerCuts(

@@ -143,12 +143,21 @@ abstract class RunOptions extends RecordingCommand {
 
   List<Change> overrides(String name) {
     List<Change> all = replication.changes(tuned, ProfileReader.comparesWithAlone(name));
+    boolean replicated = !all.isEmpty();
+    tuned.shards().ifPresent(all::add);
     all.addAll(parameters.changes());
     if (threads != null) {
       String kinds = String.join(",", threads);
       all.add(Change.ofWorkloads("--threads " + kinds, "threadKind", kinds));
     }
     all.addAll(tuned.changes(changes.overrides));
+    if (!replicated
+        && ProfileReader.comparesWithAlone(name)) { // only its unreplicated rows can be sharded
+      all.stream()
+          .filter(it -> it.key().equals("workloads.shards") && !it.texts().equals(List.of("1")))
+          .findFirst()
+          .ifPresent(it -> all.addFirst(Change.ofWorkloads(it.typed(), "quorum", "none")));
+    }
     return all;
   }
 

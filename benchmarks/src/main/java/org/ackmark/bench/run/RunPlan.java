@@ -146,6 +146,8 @@ record RunPlan(
     List<RunArm> arms = choice.arms();
     profile.points().forEach(point -> requirePlayable(point.scenario(), profile.limits(), arms));
     arms.forEach(arm -> requireReached(arm, profile));
+    JvmReuse reuse = JvmReuse.of(profile, arms);
+    reuse.shardNeeds().require(reuse.heap());
     Schedule schedule = schedule(profile, SessionOptions.newSeed(), arms, choice.logs());
     return new RunPlan(session, profile, schedule, arms, choice.logs(), GateQuestion.NONE, 0);
   }
@@ -315,6 +317,7 @@ record RunPlan(
   /** Returns a sentence for each part of the profile that is left out. */
   List<String> notes() {
     List<String> notes = new ArrayList<>(profile.notes());
+    reuse().shardNeeds().words(reuse().heap()).ifPresent(notes::add);
     profile.points().stream()
         .flatMap(point -> point.log().missing().stream())
         .distinct()
@@ -412,7 +415,7 @@ record RunPlan(
       return List.of();
     }
     return profile.points().stream()
-        .map(Point::log)
+        .map(profile::unsharded)
         .filter(log -> log.replication().isEmpty() && log.fileMethod().isPresent())
         .distinct()
         .toList();
@@ -486,7 +489,7 @@ record RunPlan(
   List<LogSpec> bareLogsToCut() {
     return profile.points().stream()
         .filter(point -> !point.benchmark().usesStore())
-        .map(point -> point.log())
+        .map(profile::unsharded)
         .filter(powerCutVariants()::contains)
         .distinct()
         .toList();

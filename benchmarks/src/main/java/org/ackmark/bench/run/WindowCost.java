@@ -62,7 +62,9 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
   double rehearsedNs(double windowNs) {
     double loadNs = warmUpNs() + windowNs + extensionNs(windowNs);
     double openingNs =
-        copies() * (SYNCS_BESIDE * disk.syncNs() + LogSpace.storedBytes(point) / disk.bytesPerNs());
+        copies()
+            * (SYNCS_BESIDE * point.log().shards() * disk.syncNs()
+                + LogSpace.storedBytes(point) / disk.bytesPerNs());
     return REHEARSED_NS
         + openingNs
         + loadNs
@@ -121,7 +123,9 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
             .options()
             .filter(it -> it.variant().policy() == Variant.Policy.PER_COMMIT)
             .isPresent();
-    return point.log().level() != Level.SYNCED ? 0 : each ? 1 : 1.0 / point.writers();
+    return point.log().level() != Level.SYNCED
+        ? 0
+        : each ? 1 : (double) point.log().shards() / point.writers();
   }
 
   private double cpuNs() {

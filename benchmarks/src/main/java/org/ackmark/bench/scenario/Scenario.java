@@ -1,11 +1,13 @@
 package org.ackmark.bench.scenario;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Breakdown;
+import org.ackmark.results.Point;
 
 /**
  * What a load has beside its rate and its log. Immutable.
@@ -39,6 +41,17 @@ public record Scenario(
   /** Returns the mean size of a record, which is {@code recordBytes} unless sizes are mixed. */
   public int meanRecordBytes(long recordBytes) {
     return Math.toIntExact(sizes == null ? recordBytes : sizes.meanBytes());
+  }
+
+  /** Returns the number of logs among which the load is divided. */
+  public int shards() {
+    return Math.toIntExact(numbers.getOrDefault(Point.SHARDS, 1L));
+  }
+
+  public Scenario onShards(int shards) {
+    Map<String, Long> changed = new HashMap<>(numbers);
+    changed.compute(Point.SHARDS, (_, _) -> shards == 1 ? null : (long) shards);
+    return new Scenario(sizes, bursts, background, place, changed);
   }
 
   public Scenario in(BackgroundPlace other) {

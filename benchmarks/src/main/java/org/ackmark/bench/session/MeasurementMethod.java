@@ -8,33 +8,33 @@ package org.ackmark.bench.session;
  */
 public enum MeasurementMethod {
   /** Each window has a new JVM, with the profile's warm-up. */
-  FORKED(15),
+  FORKED(23),
 
   /** The windows of an unreplicated log share a JVM, and each warms up until the compiler rests. */
-  JVM_PER_LOG(16),
+  JVM_PER_LOG(24),
 
   /** Replicas keep their JVMs for the whole run, after one long warm-up. */
-  KEPT_REPLICAS(17),
+  KEPT_REPLICAS(25),
 
   /**
    * All built-in logs share one JVM, which rehearses them, so that each window needs little
    * warm-up.
    */
-  SHARED_JVM(18),
+  SHARED_JVM(26),
 
   /** Several builds run side by side, in alternating time slices. */
-  INTERLEAVED(19),
+  INTERLEAVED(27),
 
   /**
    * Like {@link #INTERLEAVED}, with the fixed warm-up and identical records of an early release.
    */
-  OLDER_BUILD(20),
+  OLDER_BUILD(28),
 
   /** Records are sent on a schedule, by {@code load}. */
-  OPEN_LOOP(21),
+  OPEN_LOOP(29),
 
   /** Open loops in a search for settings, by {@code tune}. */
-  TUNING(22);
+  TUNING(30);
 
   private final int version;
 

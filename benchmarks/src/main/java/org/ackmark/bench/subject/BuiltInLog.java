@@ -22,7 +22,7 @@ import org.ackmark.wal.WalOptions;
 /**
  * Describes a variant of Ackmark's own log, with its settings and optional replication. Immutable.
  */
-record BuiltInLog(String name, WalOptions settings, Optional<Replication> replication)
+record BuiltInLog(String name, WalOptions settings, Optional<Replication> replication, int shards)
     implements LogSpec {
   /** The variant has a field of its own in results, and the LSN is state, not a setting. */
   private static final List<String> NOT_KNOBS = List.of("variant", "knownDurableLsn");
@@ -42,7 +42,12 @@ record BuiltInLog(String name, WalOptions settings, Optional<Replication> replic
 
   @Override
   public LogSpec on(Optional<Replication> other) {
-    return new BuiltInLog(name, settings, other);
+    return new BuiltInLog(name, settings, other, shards);
+  }
+
+  @Override
+  public LogSpec onShards(int count) {
+    return new BuiltInLog(name, settings, replication, count);
   }
 
   @Override

@@ -47,6 +47,14 @@ record EngineLog(Replication group) implements LogSpec {
   }
 
   @Override
+  public LogSpec onShards(int count) {
+    if (count > 1) {
+      throw new IllegalArgumentException("shards=" + count + ", but an engine is replicated");
+    }
+    return this;
+  }
+
+  @Override
   public Guarantee walGuarantee() {
     return level().guarantee();
   }

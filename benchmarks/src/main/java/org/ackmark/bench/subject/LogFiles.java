@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.replicas.Replicas;
@@ -29,6 +30,7 @@ public record LogFiles(LogSpec log) {
   private static final long CLEANED_BYTES = 192L << 20;
 
   private static final long CLEANED_SEGMENTS = 6;
+  private static final long CLEANED_SHARD_SEGMENTS = 4;
   private static final long MARGIN_BYTES = 64L << 20;
 
   /** etcd keeps each put in its log, and in a database whose pages are only partly filled. */
@@ -57,7 +59,7 @@ public record LogFiles(LogSpec log) {
   }
 
   private boolean hasLargeBacklog() {
-    return log.defersSyncs() && options().lagBytes() > CLEANED_BYTES;
+    return log.defersSyncs() && options().lagBytes() > CLEANED_BYTES / log.shards();
   }
 
   /** Returns a name that logs share if their files are of one kind. */
@@ -65,6 +67,9 @@ public record LogFiles(LogSpec log) {
     // Direct writes would evict the pages that the other logs have left in the cache.
     String cache = log.fileMethod().filter(FileMethod::direct).isPresent() ? "-direct" : "";
     String kind = log.recycles() ? "recycled-" + options().segmentBytes() + cache : "fresh";
+    if (log.shards() > 1 && log.recycles()) {
+      return kind + "-shards-" + log.shards();
+    }
     return log.replication().isPresent() ? kind + "-replicas" : kind;
   }
 
@@ -78,14 +83,22 @@ public record LogFiles(LogSpec log) {
         || (log.syncsOnlyOnRequest() && log.replication().isPresent())) {
       return writtenBytes;
     }
+    if (log.shards() > 1) {
+      return Math.min(
+          writtenBytes, log.shards() * CLEANED_SHARD_SEGMENTS * options().segmentBytes());
+    }
     return Math.min(
         writtenBytes, Math.max(CLEANED_BYTES, CLEANED_SEGMENTS * options().segmentBytes()));
   }
 
-  /** Returns the disk space in bytes that is needed here if each log writes {@code logBytes}. */
+  /**
+   * Returns the disk space in bytes that is needed here if each replica, or all shards together,
+   * write {@code logBytes}.
+   */
   public long neededBytes(long logBytes) {
     if (log.fileMethod().isPresent()) {
-      return replicasHere() * SegmentPool.bytes(options(), logBytes);
+      return replicasHere()
+          * (log.shards() * SegmentPool.bytes(options(), logBytes / log.shards()));
     }
     if (log.replication().filter(on -> on.protocol() == Protocol.ETCD).isPresent()) {
       return replicasHere() * (ETCD_COPIES * logBytes + ETCD_ALLOCATED_BYTES);
@@ -119,7 +132,8 @@ public record LogFiles(LogSpec log) {
         log.options().filter(it -> it.variant().policy() == Variant.Policy.PER_COMMIT).isPresent();
     double overhead =
         log.level() == Level.SYNCED
-            ? SYNC_OVERHEAD_BYTES / (recordBytes * (syncsEach ? 1 : writers))
+            ? SYNC_OVERHEAD_BYTES
+                / (recordBytes * (syncsEach ? 1 : Math.ceilDiv(writers, log.shards())))
             : 0;
     return deviceFactor()
         * Math.min((1 + overhead) * warmUpBytes, (double) Math.max(warmUpBytes, windowBytes));
@@ -143,10 +157,21 @@ public record LogFiles(LogSpec log) {
       return log;
     }
     if (log.recycles()) {
-      fillStocks(own, logBytes);
+      for (Path shard : shardDirectories(folder, log.shards())) {
+        fillStocks(shard.resolve("log"), logBytes / log.shards());
+      }
     }
-    WalOptions stocked = new SegmentPool(own, options(), logBytes).options();
-    return new BuiltInLog(log.name(), stocked, log.replication());
+    WalOptions stocked = new SegmentPool(own, options(), logBytes / log.shards()).options();
+    return new BuiltInLog(log.name(), stocked, log.replication(), log.shards());
+  }
+
+  /** Returns the directories whose subdirectories {@code log} hold the shards. */
+  static List<Path> shardDirectories(Path folder, int shards) {
+    return shards == 1
+        ? List.of(folder)
+        : IntStream.range(0, shards)
+            .mapToObj(i -> folder.resolve("log").resolve("shard-" + i))
+            .toList();
   }
 
   private void fillStocks(Path own, long logBytes) throws IOException {

@@ -38,22 +38,22 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
 
   /** Returns a single built-in log. The name distinguishes several settings of one variant. */
   static LogSpec of(String name, WalOptions options) {
-    return new BuiltInLog(name, options, Optional.empty());
+    return new BuiltInLog(name, options, Optional.empty(), 1);
   }
 
   /** Returns the third-party log of a plugin. */
   static LogSpec of(LogProvider provider) {
-    return new PluginLog(provider, Optional.empty(), false);
+    return new PluginLog(provider, Optional.empty(), false, 1);
   }
 
   /** Returns a third-party log whose puts go to Ackmark's store, even if it has one of its own. */
   static LogSpec underCoreStore(LogProvider provider) {
-    return new PluginLog(provider, Optional.empty(), true);
+    return new PluginLog(provider, Optional.empty(), true, 1);
   }
 
   /** Returns a third-party log as it is planned for a build that lacks it. */
   static LogSpec missing(LogProvider provider, String why) {
-    return new PluginLog(provider, Optional.of(why), false);
+    return new PluginLog(provider, Optional.of(why), false, 1);
   }
 
   /**
@@ -73,9 +73,15 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
   /** Returns the name in profiles and results, without the replication. */
   String name();
 
-  /** Returns the name and the replication, such as {@code group log-3-2-2-synced-processes}. */
+  /**
+   * Returns the name with its shards or replication, such as {@code group
+   * log-3-2-2-synced-processes}.
+   */
   default String label() {
-    return name() + replication().map(on -> " " + on.label()).orElse("");
+    return name()
+        + replication()
+            .map(on -> " " + on.label())
+            .orElse(shards() == 1 ? "" : " on " + shards() + " shards");
   }
 
   /** Returns the variant and its settings; empty unless the log is built in. */
@@ -99,6 +105,14 @@ public sealed interface LogSpec permits BuiltInLog, PluginLog, EngineLog {
    * @throws IllegalArgumentException if the log can't be replicated in that way
    */
   LogSpec on(Optional<Replication> replication);
+
+  /** Returns how many independent logs of this kind share the load. Loss limits hold for each. */
+  default int shards() {
+    return 1;
+  }
+
+  /** Returns so many logs with the same settings. {@link Sharding} also checks and adapts them. */
+  LogSpec onShards(int shards);
 
   /** Returns the number of replicas; 1 for a single log. */
   default int replicas() {

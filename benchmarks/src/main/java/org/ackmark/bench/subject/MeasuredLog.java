@@ -84,6 +84,22 @@ public record MeasuredLog(
     return Path.of(directory).resolve("log");
   }
 
+  /** Returns this log, or several like it in directories below its {@link #folder}. */
+  public List<MeasuredLog> shards(int count) {
+    return LogFiles.shardDirectories(Path.of(directory), count).stream()
+        .map(it ->
+            new MeasuredLog(
+                options,
+                foreignLog,
+                it.toString(),
+                recordBytes,
+                replication,
+                hosts,
+                runDirectory,
+                histogram))
+        .toList();
+  }
+
   /** Returns the directory of the only log, or of the leader's. */
   public Path ownFolder() {
     return replication == null ? folder() : Replicas.folders(folder(), 1).getFirst();

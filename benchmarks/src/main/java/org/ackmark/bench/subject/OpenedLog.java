@@ -63,16 +63,15 @@ public record OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<Wal
     return new OpenedLog(null, store, null, store::counters);
   }
 
-  /** Opens Ackmark's store, with automatic snapshots, on any log. A third-party log must be new. */
-  public static OpenedLog boundedStore(MeasuredLog measured, Disks disks)
+  /** Opens Ackmark's store on any log. A third-party log must be new. */
+  public static OpenedLog coreStore(MeasuredLog measured, Disks disks, StoreOptions options)
       throws IOException, InterruptedException {
     if (measured.foreignLog() == null) {
-      return store(measured, disks, StoreOptions.BOUNDED);
+      return store(measured, disks, options);
     }
     LogOpener log =
         (_, _) -> new NumberedLog(measured.spec(), measured.folder().resolve("records"));
-    LogStore store =
-        LogStore.open(disks.in(measured.folder().resolve("snapshots")), log, StoreOptions.BOUNDED);
+    LogStore store = LogStore.open(disks.in(measured.folder().resolve("snapshots")), log, options);
     return new OpenedLog(null, store, null, store::counters);
   }
 

@@ -26,7 +26,7 @@ import org.ackmark.wal.spi.LogProvider;
  *
  * @param missing why a compared build can't run it; empty if it can
  */
-record PluginLog(LogProvider plugin, Optional<String> missing, boolean underCoreStore)
+record PluginLog(LogProvider plugin, Optional<String> missing, boolean underCoreStore, int shards)
     implements LogSpec {
   @Override
   public String name() {
@@ -46,6 +46,11 @@ record PluginLog(LogProvider plugin, Optional<String> missing, boolean underCore
               .formatted(replication.get().label(), name()));
     }
     return this;
+  }
+
+  @Override
+  public LogSpec onShards(int count) {
+    return new PluginLog(plugin, missing, underCoreStore, count);
   }
 
   @Override

@@ -19,6 +19,7 @@ import org.ackmark.bench.machine.probe.WriteStream;
 import org.ackmark.bench.measure.BackgroundWriter;
 import org.ackmark.bench.measure.BreakdownRecorder;
 import org.ackmark.bench.measure.BurstClock;
+import org.ackmark.bench.measure.Shard;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Scenario;
@@ -187,7 +188,7 @@ record BackgroundCheck(
               new MixedProbe.Observer() {
                 @Override
                 public void committed(long dueNs, long endNs) {
-                  recorder.record(0, dueNs, endNs);
+                  recorder.of(Shard.ONLY).record(0, dueNs, endNs);
                 }
 
                 @Override

@@ -64,7 +64,8 @@ final class BottleneckTrial implements Probe.Progress {
             null,
             true,
             plan.settings().getFirst().method() == ProbeMethod.MMAP_MSYNC,
-            true);
+            true,
+            1);
     return use.limitOfRate(log);
   }
 

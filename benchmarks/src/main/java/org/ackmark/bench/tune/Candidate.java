@@ -12,7 +12,9 @@ import org.ackmark.bench.profile.KnobTexts;
 import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.Sharding;
 import org.ackmark.quorum.Quorum;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.Zoning;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.wal.Level;
@@ -45,6 +47,19 @@ record Candidate(LogSpec log, boolean inUse) {
     return new Candidate(LogSpec.of(foreign), false);
   }
 
+  /** Returns it on shards. A setting in use keeps its sizes. */
+  Candidate on(Sharding sharding) {
+    LogSpec sharded = sharding.of(log);
+    return isForeign() || inUse
+        ? new Candidate(log.onShards(sharded.shards()), inUse)
+        : new Candidate(sharded, false).with(sharded.options().orElseThrow());
+  }
+
+  /** Returns other options on the same replicas or shards. */
+  Candidate with(WalOptions options) {
+    return new Candidate(of(options, false, log.replication()).log.onShards(log.shards()), false);
+  }
+
   boolean isForeign() {
     return log.provider().isPresent();
   }
@@ -68,14 +83,16 @@ record Candidate(LogSpec log, boolean inUse) {
   LossBound promisedLoss(Requirement requirement) {
     CrashKind crash = requirement.crash();
     if (log.replication().isEmpty()) {
-      return log.mayLose(crash.crashClass());
+      return log.mayLose(crash.crashClass()).onShards(log.shards());
     }
     return requirement.replicas().orElseThrow().of(log.replication().get()).mayLose(log, crash);
   }
 
-  /** Returns W and N of a replicated setting, as in {@code 2 of 3}. */
-  String quorum() {
-    return log.replication().orElseThrow().quorum().w() + " of " + log.replicas();
+  /** Returns W and N, as in {@code 2 of 3}, or without replicas the number of shards. */
+  String alternative() {
+    return log.replication()
+        .map(on -> on.quorum().w() + " of " + log.replicas())
+        .orElse(Quantities.count(log.shards(), "shard"));
   }
 
   /** Returns whether both are the same setting, in use or not. */
@@ -110,12 +127,14 @@ record Candidate(LogSpec log, boolean inUse) {
 
   private String title(Predicate<String> shownKnobs) {
     if (isForeign()) {
-      return log.name();
+      return log.label();
     }
     Map<String, String> changed = KnobTexts.changed(options());
     changed.keySet().removeIf(shownKnobs.negate());
     return text(options(), changed)
-        + log.replication().map(on -> " on " + text(on.quorum()) + emulated(on)).orElse("");
+        + log.replication()
+            .map(on -> " on " + text(on.quorum()) + emulated(on))
+            .orElse(log.shards() == 1 ? "" : " on " + alternative());
   }
 
   private static String emulated(Replication replication) {

@@ -8,12 +8,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.KnobValues;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.bench.subject.Sharding;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.summary.Groups;
@@ -88,6 +90,7 @@ record Candidates(
    * @param recovery recovery times; empty if they do not matter, or are not known
    * @param overwritesInPlace whether the file system is known not to copy on write
    * @param fixed the settings that the user has given with {@code -p}
+   * @param shardings one for each number of shards to try
    */
   record Facts(
       double syncNs,
@@ -95,14 +98,22 @@ record Candidates(
       int writers,
       Optional<Recovery> recovery,
       boolean overwritesInPlace,
-      List<Change> fixed) {
+      List<Change> fixed,
+      List<Sharding> shardings) {
     Facts(
         double syncNs,
         String directRefused,
         int writers,
         Optional<Recovery> recovery,
         boolean overwritesInPlace) {
-      this(syncNs, directRefused, writers, recovery, overwritesInPlace, List.of());
+      this(
+          syncNs,
+          directRefused,
+          writers,
+          recovery,
+          overwritesInPlace,
+          List.of(),
+          List.of(new Sharding(1, 0, Set.of())));
     }
 
     /** Creates the facts for an unknown file system, where recovery times do not matter. */
@@ -114,8 +125,9 @@ record Candidates(
       return fixed.stream().anyMatch(it -> it.key().endsWith("." + key));
     }
 
-    Facts fixing(List<Change> settings) {
-      return new Facts(syncNs, directRefused, writers, recovery, overwritesInPlace, settings);
+    Facts fixing(List<Change> settings, List<Sharding> shards) {
+      return new Facts(
+          syncNs, directRefused, writers, recovery, overwritesInPlace, settings, shards);
     }
   }
 
@@ -154,13 +166,10 @@ record Candidates(
       Requirement requirement, Facts facts, Optional<WalOptions> inUse, List<LogProvider> foreign) {
     List<Candidate> tried = new ArrayList<>();
     List<RuledOut> ruledOut = new ArrayList<>();
-    List<Candidate> all = new ArrayList<>(foreign.stream().map(Candidate::of).toList());
-    all.addAll(
-        requirement.replicas().isPresent()
-            ? replicated(requirement, inUse)
-            : single(requirement, inUse));
     for (Candidate candidate :
-        all.stream().flatMap(it -> withFixed(it, requirement, facts)).toList()) {
+        facts.shardings().stream()
+            .flatMap(it -> on(it, requirement, facts, inUse, foreign))
+            .toList()) {
       String reason = objection(candidate, requirement, facts);
       if (reason != null) {
         ruledOut.add(RuledOut.untried(candidate, reason));
@@ -169,9 +178,24 @@ record Candidates(
       }
     }
     Optional<Candidate> looser =
-        requirement.replicas().isPresent() ? Optional.empty() : looser(requirement);
+        requirement.replicas().isPresent() || facts.shardings().getLast().shards() > 1
+            ? Optional.empty()
+            : looser(requirement);
     SearchSpace space = new SearchSpace(requirement, facts, List.copyOf(tried));
     return new Candidates(tried, ruledOut, looser, space);
+  }
+
+  private static Stream<Candidate> on(
+      Sharding sharding,
+      Requirement requirement,
+      Facts facts,
+      Optional<WalOptions> inUse,
+      List<LogProvider> foreign) {
+    Requirement ofShard = requirement.withLossPerShard(sharding.shards());
+    List<Candidate> all = new ArrayList<>(foreign.stream().map(Candidate::of).toList());
+    all.addAll(
+        requirement.replicas().isPresent() ? replicated(ofShard, inUse) : single(ofShard, inUse));
+    return all.stream().flatMap(it -> withFixed(it, ofShard, facts)).map(it -> it.on(sharding));
   }
 
   private static Stream<Candidate> withFixed(
@@ -201,9 +225,9 @@ record Candidates(
             : Math.min(maxLoss.bytes(), options.lagBytes()));
   }
 
-  /** Returns the candidates of a replicated log, by their quorum. */
-  Collection<Candidates> byQuorum() {
-    return Groups.by(tried, Candidate::quorum).values().stream()
+  /** Returns the candidates by their quorum or their number of shards. */
+  Collection<Candidates> byAlternative() {
+    return Groups.by(tried, Candidate::alternative).values().stream()
         .map(some -> new Candidates(some, ruledOut, looser, space))
         .toList();
   }
@@ -300,7 +324,8 @@ record Candidates(
     }
     long rate = requirement.ratePerSecond().orElse(0);
     double perSecond = 1e9 / facts.syncNs();
-    if (variant.policy() == Variant.Policy.PER_COMMIT && rate > MAX_UTILIZATION * perSecond) {
+    if (variant.policy() == Variant.Policy.PER_COMMIT
+        && rate > MAX_UTILIZATION * perSecond * candidate.log().shards()) {
       return String.format(
           Locale.ROOT,
           "needs one sync per commit, but this disk sustains only about %s syncs/s",

@@ -8,6 +8,8 @@ import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.profile.KnobValues;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.Sharding;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
@@ -49,18 +51,22 @@ record ChosenVariants(boolean all, List<Variant> variants) {
     // A variant that is unusual on replicas, or seems too slow, is judged like a setting in use.
     Candidates.Facts untimed =
         new Candidates.Facts(0, facts.directRefused(), facts.writers(), facts.recovery(), false);
-    for (Variant variant : variants) {
-      if (tried.stream().noneMatch(it -> !it.isForeign() && it.options().variant() == variant)) {
-        for (WalOptions options : KnobValues.applied(facts.fixed(), WalOptions.of(variant))) {
-          Candidates with = Candidates.of(requirement, untimed, Optional.of(options), List.of());
-          with.tried().stream()
-              .filter(Candidate::inUse)
-              .forEach(it -> tried.add(new Candidate(it.log(), false)));
-          with.ruledOut().stream()
-              .filter(it -> it.candidate().inUse())
-              .forEach(it ->
-                  ruledOut.add(
-                      RuledOut.untried(new Candidate(it.candidate().log(), false), it.reason())));
+    for (Sharding sharding : facts.shardings()) {
+      for (Variant variant : variants) {
+        if (tried.stream()
+            .noneMatch(it ->
+                !it.isForeign()
+                    && it.options().variant() == variant
+                    && it.log().shards() == sharding.shards())) {
+          for (WalOptions options : KnobValues.applied(facts.fixed(), WalOptions.of(variant))) {
+            Candidates with =
+                Candidates.of(
+                    requirement,
+                    untimed.fixing(List.of(), List.of(sharding)),
+                    sharding.of(LogSpec.of(options)).options(),
+                    List.of());
+            addInUse(with, tried, ruledOut);
+          }
         }
       }
     }
@@ -72,5 +78,16 @@ record ChosenVariants(boolean all, List<Variant> variants) {
     }
     return new Candidates(
         tried, ruledOut, Optional.empty(), new SearchSpace(requirement, facts, tried));
+  }
+
+  private static void addInUse(Candidates with, List<Candidate> tried, List<RuledOut> ruledOut) {
+    with.tried().stream()
+        .filter(Candidate::inUse)
+        .forEach(it -> tried.add(new Candidate(it.log(), false)));
+    with.ruledOut().stream()
+        .filter(it -> it.candidate().inUse())
+        .forEach(it ->
+            ruledOut.add(
+                RuledOut.untried(new Candidate(it.candidate().log(), false), it.reason())));
   }
 }

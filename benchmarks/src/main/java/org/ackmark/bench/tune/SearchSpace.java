@@ -92,29 +92,28 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
     }
     WalOptions options = knob.with(candidate.options(), value);
     Candidate changed =
-        Candidate.of(
-            knob == SearchKnob.LAG ? withBytesOfLag(options) : options,
-            false,
-            candidate.log().replication());
+        candidate.with(
+            knob == SearchKnob.LAG ? withBytesOfLag(options, candidate.log().shards()) : options);
     return starts.stream().filter(changed::isSame).findFirst().orElse(changed);
   }
 
   /** With the default limit in bytes, a longer lag would change little under load. */
-  private WalOptions withBytesOfLag(WalOptions options) {
+  private WalOptions withBytesOfLag(WalOptions options, int shards) {
+    Requirement ofShard = requirement.withLossPerShard(shards);
     WalOptions usual = WalOptions.of(options.variant());
     long bytes =
         options.lagNs() > usual.lagNs()
-            ? Math.min(MAX_LAG_BYTES, KnobValues.lagBytesFor(options.lagNs()))
+            ? Math.min(
+                Math.max(usual.lagBytes(), MAX_LAG_BYTES / shards),
+                KnobValues.lagBytesFor(options.lagNs()))
             : usual.lagBytes();
     WalOptions wide = options.withInterval(options.intervalNs(), options.lagNs(), bytes);
     return facts.isFixed("maxLagBytes")
         ? options
-        : requirement.isPromisedBy(wide)
+        : ofShard.isPromisedBy(wide)
             ? wide
             : options.withInterval(
-                options.intervalNs(),
-                options.lagNs(),
-                Math.min(bytes, requirement.maxLoss().bytes()));
+                options.intervalNs(), options.lagNs(), Math.min(bytes, ofShard.maxLoss().bytes()));
   }
 
   private List<Long> values(Candidate candidate, SearchKnob knob) {
@@ -122,7 +121,11 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
       return List.of();
     }
     LongStream own = LongStream.of(knob.value(candidate.options()));
-    boolean varies = knob.affects(candidate) && objection(knob).isEmpty();
+    boolean lacksSiblings =
+        knob == SearchKnob.DELAY
+            && candidate.log().shards() > 1
+            && facts.writers() / candidate.log().shards() < candidate.options().groupSiblings();
+    boolean varies = knob.affects(candidate) && !lacksSiblings && objection(knob).isEmpty();
     return (varies ? LongStream.concat(own, range(candidate.options(), knob)) : own)
         .distinct()
         .sorted()

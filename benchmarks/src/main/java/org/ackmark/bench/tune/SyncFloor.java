@@ -24,7 +24,10 @@ record SyncFloor(double syncNs, boolean serial) {
     Requirement asked = candidates.space().requirement();
     return asked.replicas().filter(on -> on.placement() == Placement.HOSTS).isEmpty()
         && candidates.tried().stream()
-            .allMatch(each -> !each.isForeign() && each.log().level() == Level.SYNCED);
+            .allMatch(each ->
+                !each.isForeign()
+                    && each.log().shards() == 1
+                    && each.log().level() == Level.SYNCED);
   }
 
   /** Returns a floor that lies below both. */

@@ -202,7 +202,8 @@ public final class TuneCommand extends RecordingCommand {
             traffic.store,
             crashes.results(),
             flaws.read(typed(), own),
-            fixed);
+            fixed,
+            traffic.shardings(Optional.empty(), fixed));
     plan.requirePossible();
     new IdleChanges(
             fixed,

@@ -16,6 +16,7 @@ import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.replicas.MeasuredRoutes;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.bench.subject.Sharding;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.CrashResult;
@@ -48,7 +49,8 @@ record TunePlan(
     boolean store,
     List<CrashResult> crashes,
     Set<String> knownFlaws,
-    List<Change> fixed) {
+    List<Change> fixed,
+    List<Sharding> shardings) {
   private static final int COLUMNS = 80;
   private static final int INDENT = 4;
 
@@ -90,7 +92,10 @@ record TunePlan(
   Candidates candidates() {
     return chosen.among(
         Candidates.of(
-            requirement, new Candidates.Facts(0, null, writers).fixing(fixed), inUse, foreign));
+            requirement,
+            new Candidates.Facts(0, null, writers).fixing(fixed, shardings),
+            inUse,
+            foreign));
   }
 
   /**
@@ -98,11 +103,12 @@ record TunePlan(
    */
   Candidates candidates(Candidates.Facts facts, MeasuredRoutes routes) {
     return chosen.among(
-        Candidates.of(requirement.with(routes), facts.fixing(fixed), inUse, foreign));
+        Candidates.of(requirement.with(routes), facts.fixing(fixed, shardings), inUse, foreign));
   }
 
-  boolean hasSeveralQuorums() {
-    return requirement.replicas().filter(it -> !it.alternatives().isEmpty()).isPresent();
+  boolean hasAlternatives() {
+    return shardings.size() > 1
+        || requirement.replicas().filter(it -> !it.alternatives().isEmpty()).isPresent();
   }
 
   TimeBudget budget() {
@@ -144,6 +150,9 @@ record TunePlan(
     tree.putAll(loads().parameters());
     tree.put("threads", threads.label());
     tree.put("writers", writers);
+    if (!loads().shards().isEmpty()) {
+      tree.put("shards", loads().shards());
+    }
     inUse.map(WalOptions::settings).ifPresent(setting -> tree.put("inUse", setting));
     tree.put("settings", candidates().tried().stream().map(Candidate::title).toList());
     tree.put("knobs", knobs());
@@ -164,8 +173,11 @@ record TunePlan(
   /** Returns what the search will do, in a few lines. */
   List<String> summary() {
     List<String> lines = new ArrayList<>(Wrapping.lines("tune: " + requirement, COLUMNS, INDENT));
-    if (hasSeveralQuorums()) {
-      lines.add("first tests each quorum, and goes on with the safest that meets the objective");
+    if (hasAlternatives()) {
+      lines.add(
+          shardings.size() > 1
+              ? "first tests each number of shards, and goes on with the best"
+              : "first tests each quorum, and goes on with the safest that meets the objective");
     }
     lines.add(
         "searches the settings of %s, verifies the best%s; at most %s"

@@ -16,7 +16,7 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.stats.Interval;
-import org.ackmark.results.tune.QuorumVerdict;
+import org.ackmark.results.tune.Alternative;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneResultBuilder;
 import org.ackmark.results.tune.TunedSetting;
@@ -48,30 +48,30 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
     };
   }
 
-  /** Returns the verdict of a quorum, which needs the same evidence as a recommendation. */
-  QuorumVerdict verdict(VerifiedSetting setting, SyncDoubts syncs) {
+  /** Returns the verdict of an alternative, which needs the same evidence as a recommendation. */
+  Alternative verdict(VerifiedSetting setting, SyncDoubts syncs) {
     Verdict evidence = TuneEvidence.judged(setting, requirement(), losses, syncs);
     boolean unproven = setting.outcome() == Outcome.MET && !evidence.passed();
     String settle =
         unproven
             ? "The load tests passed, but " + evidence.sentence() + "."
             : setting.outcome() == Outcome.INCONCLUSIVE ? openAnswer(setting) : null;
-    return new QuorumVerdict(
-        setting.candidate().quorum(),
+    return new Alternative(
+        setting.candidate().alternative(),
         unproven ? Outcome.INCONCLUSIVE : setting.outcome(),
         verified(setting, Place.NEAREST),
         settle);
   }
 
-  /** Returns the verdicts of all quorums, also of those that had no setting to try. */
-  List<QuorumVerdict> verdicts(
+  /** Returns the verdicts of all alternatives, also of those that had no setting to try. */
+  List<Alternative> verdicts(
       List<VerifiedSetting> tried, List<RuledOut> untried, SyncDoubts syncs) {
-    Map<String, QuorumVerdict> all = new LinkedHashMap<>();
+    Map<String, Alternative> all = new LinkedHashMap<>();
     untried.forEach(out ->
         all.put(
-            out.candidate().quorum(),
-            new QuorumVerdict(out.candidate().quorum(), Outcome.NOT_MET, ruledOut(out), null)));
-    tried.forEach(it -> all.put(it.candidate().quorum(), verdict(it, syncs)));
+            out.candidate().alternative(),
+            new Alternative(out.candidate().alternative(), Outcome.NOT_MET, ruledOut(out), null)));
+    tried.forEach(it -> all.put(it.candidate().alternative(), verdict(it, syncs)));
     return List.copyOf(all.values());
   }
 
@@ -135,6 +135,12 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
     log.provider()
         .flatMap(LogProvider::settings)
         .ifPresent(text -> notes.add("In the log's own terms: " + text + "."));
+    LossBound ofEach = log.mayLose(requirement().crash().crashClass());
+    if (log.shards() > 1 && !ofEach.isNothing()) {
+      notes.add(
+          "The settings and the crash test are those of one log; each of the %s may lose %s."
+              .formatted(log.shards(), ofEach.inWords()));
+    }
     ownRanking(tuning.trials()).ifPresent(notes::add);
     notes.addAll(new StallNotes(best).notes());
     losses.covered(best.candidate()).ifPresent(notes::add);
@@ -267,6 +273,7 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
         .reason(reason)
         .p99Ns(p99Ns == null || p99Ns > LatencyHistogram.LONGEST_NS ? null : p99Ns) // it failed
         .blocks(p99Ns == null ? 0 : 1)
+        .shards(candidate.log().shards() == 1 ? null : candidate.log().shards())
         .mayLoseNs(loss.nsOrNull())
         .mayLoseBytes(loss.bytesOrNull())
         .knownFlaws(

@@ -27,10 +27,12 @@ import org.ackmark.results.Finding;
 import org.ackmark.results.HostUse;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.SeparateDisk;
 import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.table.ShardNotes;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneWords;
 import org.ackmark.results.verdict.CountedSyncs;
@@ -115,10 +117,10 @@ final class TuneSession extends RateExperiment {
             return trials.inTime(() -> losses.broken(finalists, crash));
           };
       SyncDoubts syncs = SyncDoubts.of(recording.results().findings());
-      QuorumSearch quorums = new QuorumSearch(candidates, trials, judge);
+      AlternativeSearch alternatives = new AlternativeSearch(candidates, trials, judge);
       TuningResult tuning =
-          plan.hasSeveralQuorums()
-              ? quorums.tune(it ->
+          plan.hasAlternatives()
+              ? alternatives.tune(it ->
                   progress.note(
                       new TuneRecords(candidates.space(), budget, losses.known())
                           .verdict(it, syncs)
@@ -137,11 +139,11 @@ final class TuneSession extends RateExperiment {
       List<String> zones =
           new ZoneLoads(candidates.space().requirement(), trials).notes(tuning.best().finalist());
       List<String> background = compareBackground(tuning.best().finalist(), trials);
-      sizes =
-          SizeLatencies.in(
-              PooledLatency.measured(tuning.best().blocks()).stream()
-                  .map(block -> observations().get(block.number()))
-                  .toList());
+      List<Observation> verified =
+          PooledLatency.measured(tuning.best().blocks()).stream()
+              .map(block -> observations().get(block.number()))
+              .toList();
+      sizes = SizeLatencies.in(verified);
       recording.throwIfStopped();
       TuneRecords records = new TuneRecords(candidates.space(), budget, losses.known());
       Optional<String> lost = HostUse.lostIn(observations());
@@ -149,10 +151,12 @@ final class TuneSession extends RateExperiment {
           (lost.isPresent() ? records.withoutHosts(tuning, lost.get()) : records.of(tuning, syncs))
               .plusNotes(zones)
               .plusNotes(background)
+              .plusNotes(ShardNotes.starved(verified).stream().toList())
               .plusNotes(BottleneckNotes.of(tuning.best().blocks(), observations()));
-      if (plan.hasSeveralQuorums() && lost.isEmpty()) {
+      if (plan.hasAlternatives() && lost.isEmpty()) {
         result =
-            result.withQuorums(records.verdicts(quorums.verdicts(), candidates.ruledOut(), syncs));
+            result.withAlternatives(
+                records.verdicts(alternatives.verdicts(), candidates.ruledOut(), syncs));
       }
       return stored(recording);
     } finally {

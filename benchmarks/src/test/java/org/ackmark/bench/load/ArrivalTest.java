@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
+import org.ackmark.bench.measure.Shard;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -50,12 +52,18 @@ class ArrivalTest {
 
   @Test
   void shouldRejectARateOfZero() {
-    assertThrows(IllegalArgumentException.class, () -> Arrival.CONSTANT.at(0, 1));
-    assertThrows(IllegalArgumentException.class, () -> Arrival.POISSON.at(-1, 1));
+    assertThrows(IllegalArgumentException.class, () -> Arrival.CONSTANT.at(0, 1, Shard.ONLY));
+    assertThrows(IllegalArgumentException.class, () -> Arrival.POISSON.at(-1, 1, Shard.ONLY));
   }
 
   private static long[] times(Arrival arrival, long perSecond, long seed, int count) {
-    LongSupplier arrivals = arrival.at(perSecond, seed);
+    LongSupplier arrivals = arrival.at(perSecond, seed, Shard.ONLY);
     return LongStream.generate(arrivals).limit(count).toArray();
+  }
+
+  @Test
+  void shouldLetShardsTakeTurnsAtAConstantRate() {
+    LongSupplier second = Arrival.CONSTANT.at(1000, 1, new Shard(1, 4));
+    assertEquals(List.of(1_000_000L, 5_000_000L), List.of(second.getAsLong(), second.getAsLong()));
   }
 }

@@ -35,4 +35,9 @@ final class FakeTicker implements Ticker {
   synchronized void at(long atNs, Runnable what) {
     events.add(new Event(atNs, what));
   }
+
+  @Override
+  public void park() {
+    awaitNs(nowNs() + 50_000);
+  }
 }

@@ -103,4 +103,18 @@ class LoadCommandIT {
     assertTrue(invocation.out().contains("from 10 % to 110 %"), invocation.out());
     assertFalse(Files.exists(Path.of("none-at-all")));
   }
+
+  @Test
+  void shouldDivideTheRateAmongTheShards() throws IOException {
+    try (DiskFolder folder = new DiskFolder()) {
+      Invocation invocation =
+          load(folder, "--rate", "600/s", "--shards", "1,3", "--store", "--json");
+      JsonNode tree = new JsonMapper().readTree(invocation.out());
+
+      assertEquals(3, tree.at("/observations/1/params/shards").asInt(), invocation.err());
+      assertEquals(600, tree.at("/observations/1/metrics/offeredPerSecond").asDouble(), 120);
+      assertTrue(tree.at("/observations/1/metrics").has("slowestShardShare"));
+      assertTrue(tree.get("comparison").asText().contains("group on 3 shards"));
+    }
+  }
 }

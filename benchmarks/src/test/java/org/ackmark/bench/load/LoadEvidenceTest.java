@@ -26,7 +26,7 @@ class LoadEvidenceTest {
                 Slo.Statistic.P50, Samples.slow(p50Ns, Map.of("DEVICE", 500L)),
                 Slo.Statistic.P99, Samples.slow(p99Ns, Map.of("QUEUE", 10L)),
                 Slo.Statistic.MAX, Samples.slow(response.maxNs(), Map.of("ROLL", 1L))));
-    LogUse log = new LogUse(100, 1e6, 0.9, p50Ns, p50Ns, p50Ns, true, false, true);
+    LogUse log = new LogUse(100, 1e6, 0.9, p50Ns, p50Ns, p50Ns, true, false, true, 1);
     return evidence.ofResponse(log, response, Optional.ofNullable(slo).map(Slo::parse)).cause();
   }
 

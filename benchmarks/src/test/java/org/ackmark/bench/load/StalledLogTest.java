@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import org.ackmark.bench.measure.Shard;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.Quantile;
@@ -103,7 +104,7 @@ class StalledLogTest {
     long startNs = ticker.nowNs();
     inFlight.begin(() -> startNs + WINDOW_NS, 0);
     OpenLoop loop = new OpenLoop(ticker, inFlight);
-    loop.run(arrival.at(RATE, SEED), startNs, () -> startNs + WINDOW_NS, SECOND);
+    loop.run(arrival.at(RATE, SEED, Shard.ONLY), startNs, () -> startNs + WINDOW_NS, SECOND);
     inFlight.drain();
     service = flight.take(Timing.SERVICE);
     response = flight.take(Timing.RESPONSE);

@@ -81,16 +81,16 @@ class WatchedDiskTest {
         commit(log, 50);
         watched.begin();
         commit(log, 50);
-        assertEquals(50, watched.calls().syncs());
-        assertEquals(MS, watched.calls().maxNs());
+        assertEquals(50, WatchedDisk.calls(List.of(watched)).syncs());
+        assertEquals(MS, WatchedDisk.calls(List.of(watched)).maxNs());
         assertEquals(List.of(), watched.rolls());
 
         long stalledAtNs = ticker.nowNs();
         slow.stall = true;
         commit(log, 1);
         Span stalled = new Span(stalledAtNs, ticker.nowNs(), 3);
-        assertEquals(60 * MS, watched.calls().maxNs());
-        assertEquals(110 * MS, watched.calls().totalNs());
+        assertEquals(60 * MS, WatchedDisk.calls(List.of(watched)).maxNs());
+        assertEquals(110 * MS, WatchedDisk.calls(List.of(watched)).totalNs());
         assertEquals("device 1", waits(watched, stalled));
 
         Span rolled = commitUntilRoll(log, ticker);

@@ -11,12 +11,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.wal.store.KeyValue;
 import org.junit.jupiter.api.Test;
 
 class AsyncPutLoadTest {
-  private final WriterGroup group = new WriterGroup(16, false, Scenario.PLAIN, 1, 16);
+  private final WriterGroup group = new WriterGroup(16, false);
 
   private final AtomicInteger waits = new AtomicInteger();
 
@@ -71,7 +70,8 @@ class AsyncPutLoadTest {
                 new Class<?>[] {KeyValue.class},
                 (_, _, _) -> put.get());
     Load load =
-        new AsyncPutLoad(store, () -> waits.getAndDecrement() > 0, new StoreKeys(10), group, 64);
+        new AsyncPutLoad(
+            store, () -> waits.getAndDecrement() > 0, new StoreKeys(10), group, Shard.ONLY, 64);
     group.setOpen(true);
     load.start(0);
     return load;

@@ -116,11 +116,13 @@ class BackgroundWriterTest {
     BreakdownRecorder recorder =
         new BreakdownRecorder(
             new Scenario(sizes, null, BackgroundIo.CHECKPOINT, BackgroundPlace.ALONE), clock);
-    recorder.record(0, System.nanoTime(), System.nanoTime() + 999 * MS); // of the warm-up
+    recorder
+        .of(Shard.ONLY)
+        .record(0, System.nanoTime(), System.nanoTime() + 999 * MS); // of the warm-up
     recorder.begin(200_000 * MS, null);
     long nowNs = System.nanoTime();
-    recorder.record(0, nowNs, nowNs + 1_000);
-    recorder.record(1, nowNs + 900_000 * MS, nowNs + 900_000 * MS + 2_000);
+    recorder.of(Shard.ONLY).record(0, nowNs, nowNs + 1_000);
+    recorder.of(Shard.ONLY).record(1, nowNs + 900_000 * MS, nowNs + 900_000 * MS + 2_000);
     Breakdown all = recorder.finish();
     assertEquals(
         List.of(1_000L, 2_000L), all.sizes().stream().map(size -> size.latency().maxNs()).toList());

@@ -14,6 +14,7 @@ import org.ackmark.bench.subject.OpenedLog;
 import org.ackmark.wal.io.PosixDisk;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.LogStore;
+import org.ackmark.wal.store.StoreOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +41,7 @@ class CoreStoreIT {
             .compile(folder.resolve("classes"));
     ClassPath.add(List.of(new Plugin(List.of(classes), List.of())));
     MeasuredLog log = MeasuredLog.of(Logs.required(name), folder, 8, null, null, null);
-    try (OpenedLog opened = OpenedLog.boundedStore(log, PosixDisk::new)) {
+    try (OpenedLog opened = OpenedLog.coreStore(log, PosixDisk::new, StoreOptions.BOUNDED)) {
       LogStore store = (LogStore) opened.store();
       store.put(Bytes.utf8("a"), Bytes.utf8("1"));
       store.put(Bytes.utf8("b"), Bytes.utf8("2"));

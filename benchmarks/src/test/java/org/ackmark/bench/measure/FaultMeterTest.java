@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class FaultMeterTest {
   private final WriterGroup group = new WriterGroup(100, false);
-  private final Writer writer = group.add();
+  private final Writer writer = group.add(Shard.ONLY);
   private final FaultMeter meter =
       new FaultMeter(new TimeSeries(group, false, 1, true), 4, _ -> new Readings());
 

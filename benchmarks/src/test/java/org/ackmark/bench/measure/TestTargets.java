@@ -11,6 +11,7 @@ public final class TestTargets {
   public static Target of(Assignment assignment, Wal log) {
     return new Target(
         assignment,
+        Shard.ONLY,
         new OpenedLog(log, null, null, log::counters),
         TrialRules.of(WarmUp.NONE, false),
         null);

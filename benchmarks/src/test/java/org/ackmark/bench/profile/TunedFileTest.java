@@ -51,6 +51,7 @@ class TunedFileTest {
             false,
             replication,
             null,
+            null,
             null);
     TunedFile.write(
         run,

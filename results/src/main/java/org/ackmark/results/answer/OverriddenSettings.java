@@ -72,9 +72,8 @@ public final class OverriddenSettings {
       return Optional.of(
           "async.interval has no effect at level synced, where each commit waits for a sync");
     }
-    int replicas = Replication.of(row.point()).map(Replication::replicas).orElse(1);
-    double bytesPerNs =
-        row.cost().bytesPerCommit() * row.cost().commitsPerSecond() / replicas / 1e9;
+    int logs = Replication.of(row.point()).map(Replication::replicas).orElse(row.point().shards());
+    double bytesPerNs = row.cost().bytesPerCommit() * row.cost().commitsPerSecond() / logs / 1e9;
     long intervalNs = knob(settings, "intervalNs");
     long lagNs = knob(settings, "lagNs");
     long lagBytes = knob(settings, "lagBytes");
@@ -82,7 +81,7 @@ public final class OverriddenSettings {
     boolean store =
         row.point().benchmark().startsWith("store")
             || row.point().params().value("operation").isPresent();
-    boolean snapshots = store && row.cost().syncsPerSecond() / replicas * intervalNs > 2e9;
+    boolean snapshots = store && row.cost().syncsPerSecond() / logs * intervalNs > 2e9;
     Limit first =
         Stream.of(
                 new Limit(
@@ -96,7 +95,9 @@ public final class OverriddenSettings {
                     MAX_UNSYNCED_SEGMENTS * segmentBytes / bytesPerNs),
                 new Limit(
                     "each snapshot of the store syncs its log",
-                    snapshots ? SNAPSHOT_BYTES / bytesPerNs : Double.MAX_VALUE))
+                    snapshots
+                        ? SNAPSHOT_BYTES / bytesPerNs / row.point().shards()
+                        : Double.MAX_VALUE))
             .min(Comparator.comparingDouble(Limit::periodNs))
             .orElseThrow();
     if (first.periodNs < MUCH_SOONER * intervalNs && first.periodNs < settings.durationNs()) {
@@ -114,10 +115,10 @@ public final class OverriddenSettings {
   private static Optional<String> ofDelay(Observation settings, Summary row) {
     long siblings = knob(settings, "groupSiblings");
     long delayNs = knob(settings, "groupDelayNs");
-    if (delayNs > 0 && settings.point().writers() < siblings) {
+    if (delayNs > 0 && settings.point().writers() / settings.point().shards() < siblings) {
       return Optional.of(
-          "group.maxDelay has no effect with fewer than %s writers (group.siblings)"
-              .formatted(siblings));
+          "group.maxDelay has no effect with fewer than %s writers%s (group.siblings)"
+              .formatted(siblings, settings.point().shards() > 1 ? " per shard" : ""));
     }
     // Commits that arrive evenly during a delay wait for half of it, and then for their sync.
     Long p50Ns = row.latency().p50Ns();

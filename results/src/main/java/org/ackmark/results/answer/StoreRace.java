@@ -82,6 +82,7 @@ public final class StoreRace {
     List<Observation> single =
         observations.stream()
             .filter(each -> BackgroundPlace.of(each.point()) == BackgroundPlace.ALONE)
+            .filter(each -> each.point().shards() == 1)
             .filter(each -> each.arm() == null && Replication.of(each.point()).isEmpty())
             .toList();
     List<CandidateLog> points = CandidateLog.byPoint(single);

@@ -54,6 +54,9 @@ final class TuneHint {
     List<String> parts =
         new ArrayList<>(List.of("ackmark tune", objective(rows), "--lose nothing"));
     parts.addAll(work(row.point()));
+    if (row.point().shards() > 1) {
+      parts.add("--shards " + row.point().shards());
+    }
     if (MeasuredLoad.of(row.observations().getFirst()).thirdParty()) {
       parts.remove("--store"); // tune can't put Ackmark's store on it
       parts.addAll(carried(typed, List.of("--log-path PATH")));

@@ -73,6 +73,23 @@ public record LossBound(long commits, long ns, long bytes) {
     return w < n ? new LossBound(commits, UNLIMITED, bytes) : this;
   }
 
+  /** Returns what so many independent logs lose together, if each is within this bound. */
+  public LossBound onShards(int shards) {
+    return new LossBound(times(commits, shards), ns, times(bytes, shards));
+  }
+
+  private static long times(long limit, int factor) {
+    return limit > UNLIMITED / factor ? UNLIMITED : limit * factor;
+  }
+
+  /** Returns what each of so many logs may lose, so that together they are within this bound. */
+  public LossBound perShard(int shards) {
+    return new LossBound(
+        commits == UNLIMITED ? commits : commits / shards,
+        ns,
+        bytes == UNLIMITED ? bytes : bytes / shards);
+  }
+
   private static long limit(Long stored) {
     return stored == null ? UNLIMITED : stored;
   }

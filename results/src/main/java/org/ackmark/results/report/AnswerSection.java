@@ -36,7 +36,7 @@ final class AnswerSection {
     run.tuned()
         .ifPresent(it ->
             new TuneWords(it)
-                .quorums()
+                .alternatives()
                 .forEach(said -> opening.add(Html.text("p", Wrapping.unbroken(said)))));
     objectives(run).forEach(said -> opening.add(Html.text("p", "found", Wrapping.unbroken(said))));
     content

@@ -43,6 +43,16 @@ final class Axes {
                   Quantities.number(point.writers()),
                   "with " + Quantities.count(point.writers(), "writer")));
 
+  static final Axis SHARDS =
+      axis(
+          Point.SHARDS,
+          Kind.SETTING,
+          "--shards workloads.shards",
+          point ->
+              Value.quantity(
+                  point.shards(),
+                  Quantities.number(point.shards()),
+                  "on " + Quantities.count(point.shards(), "shard")));
   static final Axis THREADS =
       axis("threads", Kind.SETTING, "--threads workloads.threadKind", Axes::threads);
 
@@ -78,13 +88,14 @@ final class Axes {
     axes.add(ofReplicas("delay", Kind.REPLICAS, Replication.DELAY, 0));
     axes.add(ofReplicas("loss", Kind.REPLICAS, Replication.MESSAGE_LOSS, 0));
     axes.add(ofReplicas("bandwidth", Kind.REPLICAS, Replication.BANDWIDTH, "unlimited"));
+    axes.add(SHARDS);
     axes.addAll(settings.axes());
     axes.addAll(List.of(WRITERS, QUORUM, SIZE));
     rows.stream()
         .flatMap(row ->
             Work.of(row.summary())
                 .anywhere()
-                .without(Fault.PARAMETER)
+                .without(Fault.PARAMETER, Point.SHARDS)
                 .params()
                 .values()
                 .keySet()

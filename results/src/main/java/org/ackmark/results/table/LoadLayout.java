@@ -1,5 +1,6 @@
 package org.ackmark.results.table;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,16 +47,21 @@ record LoadLayout(List<Tradeoff> all) implements RowLayout {
 
   @Override
   public List<String> leastNeeded() {
-    return List.of(
-        "syncs/commit",
-        "p99.9",
-        "predicted p50",
-        "p50",
-        "guarantee",
-        "95% CI",
-        "ratio",
-        "1-writer p50",
-        "requests/op");
+    List<String> heads =
+        new ArrayList<>(
+            List.of(
+                "p99.9",
+                "predicted p50",
+                "p50",
+                "guarantee",
+                "95% CI",
+                "ratio",
+                "1-writer p50",
+                "requests/op"));
+    if (all.stream().allMatch(row -> row.point().shards() == 1)) {
+      heads.addFirst("syncs/commit");
+    }
+    return heads;
   }
 
   @Override

@@ -130,7 +130,10 @@ public record LoadTable(List<Observation> trials) {
             .number("max", time(Metric.RESPONSE_MAX_NS.label()))
             .number("service", "p99", it -> Quantities.time(it.latency().p99Ns()))
             .number("syncs/", "commit", it -> Quantities.ratio(it.cost().syncsPerCommit()))
-            .leastNeeded("syncs/commit", "service p99", "max", "p99.9"));
+            .leastNeeded(
+                point.shards() > 1
+                    ? new String[] {"service p99", "max", "p99.9"}
+                    : new String[] {"syncs/commit", "service p99", "max", "p99.9"}));
     trials.stream()
         .filter(it -> it.hosts() != null)
         .max(Comparator.comparingLong(LoadTable::rate))
@@ -161,6 +164,7 @@ public record LoadTable(List<Observation> trials) {
       text.beside(
           "  ", "the replicas share one JVM and disk, without TCP; see --processes and --ssh");
     }
+    ShardNotes.of(trials).forEach(note -> text.beside("  ", note));
     for (Observation trial : trials) {
       oddities(trial).forEach(oddity -> text.beside("  ", perSecond(trial) + ": " + oddity));
     }
@@ -188,7 +192,9 @@ public record LoadTable(List<Observation> trials) {
     if (blocked > 0) {
       found.add(
           "the sender waited %s times because %s records were in flight; the delayed records"
-                  .formatted(Quantities.number(blocked), Quantities.number(trial.point().writers()))
+                  .formatted(
+                      Quantities.number(blocked),
+                      Quantities.number(trial.point().writers() / trial.point().shards()))
               + " are timed from their scheduled send time");
     } else if (responseNs > 0 && 2 * lateNs >= responseNs) {
       found.add(

@@ -28,8 +28,6 @@ public final class MachineNotes {
   /** Syncs per commit from which a log counts as sharing none. */
   private static final double EACH_COMMIT = 0.9;
 
-  private static final double WHOLE_CORE = 0.9;
-
   private MachineNotes() {}
 
   /**
@@ -83,8 +81,11 @@ public final class MachineNotes {
     }
     named(rows, MachineNotes::grows, rows.size())
         .ifPresent(names -> notes.add("The log grows, and pays for no cleaning: " + names + "."));
-    named(rows, row -> verbose && fillsGeneratorsCore(row), MAX_NAMED)
-        .ifPresent(names -> notes.add("The load generator's one core limits " + names + "."));
+    notes.addAll(
+        ShardNotes.of(
+            rows.stream().flatMap(row -> Summary.used(row.observations()).stream()).toList()));
+    named(rows, row -> verbose && row.point().writers() > 1 && fillsCore(row), MAX_NAMED)
+        .ifPresent(names -> notes.add("One thread uses a whole core in " + names + "."));
     named(rows, row -> rows.stream().anyMatch(alone -> sharesSyncsUnlike(row, alone)), MAX_NAMED)
         .map("Replicas fell behind, and shared syncs to catch up: %s."::formatted)
         .ifPresent(notes::add);
@@ -124,11 +125,8 @@ public final class MachineNotes {
     return row.observations().getFirst().knobs().value(CrashedLog.GROWS).equals(Optional.of(true));
   }
 
-  private static boolean fillsGeneratorsCore(Tradeoff row) {
-    long busy =
-        Summary.used(row.observations()).stream()
-            .filter(it -> Metric.GENERATOR_CPU_NS.of(it).orElse(0) > WHOLE_CORE * it.durationNs())
-            .count();
+  private static boolean fillsCore(Tradeoff row) {
+    long busy = Summary.used(row.observations()).stream().filter(ShardNotes::fillsCore).count();
     return 2 * busy > row.summary().used();
   }
 

@@ -119,7 +119,7 @@ final class SweepLayout implements RowLayout {
         && sweep.panels().stream().anyMatch(it -> it.lines().size() > 1)) {
       table.number("versus", bases.getFirst(), this::versusFirstLine);
     }
-    if (sweep.axis().kind() == Axis.Kind.SETTING) {
+    if (sweep.axis().kind() == Axis.Kind.SETTING && !hasShards()) {
       table.number(
           "syncs/s",
           row ->
@@ -141,7 +141,11 @@ final class SweepLayout implements RowLayout {
 
   @Override
   public List<String> metrics() {
-    return List.of("p50", "p99", "requests/op");
+    return List.of("p50", "p99", hasShards() ? "syncs/commit" : "requests/op");
+  }
+
+  private boolean hasShards() {
+    return rows.stream().anyMatch(row -> row.point().shards() > 1);
   }
 
   @Override

@@ -94,7 +94,43 @@ public record Tradeoffs(
                     it -> -Math.abs(Math.log(it.work.recordBytes() / USUAL_RECORD_BYTES)))
                 .thenComparingLong(it ->
                     it.work.params().values().get(Replication.DELAY) instanceof Long ns ? -ns : 0)
-                .thenComparing(it -> it.work.titled(" "), Comparator.reverseOrder()));
+                .thenComparing(it -> it.work.titled(" "), Comparator.reverseOrder()))
+        .map(it -> it.onBestShards(all));
+  }
+
+  /**
+   * Returns this table on the number of shards that suits its fastest durable log. More must pay
+   * significantly.
+   */
+  private Tradeoffs onBestShards(List<Tradeoffs> all) {
+    return all.stream()
+        .filter(it ->
+            equals(it)
+                || (it.load().shards() != load().shards()
+                    && it.work.without(Point.SHARDS).equals(work.without(Point.SHARDS))
+                    && BY_LOAD.compare(it.load(), load()) == 0))
+        .sorted(Comparator.comparingInt(it -> it.load().shards()))
+        .reduce((fewer, more) -> more.beats(fewer) ? more : fewer)
+        .orElseThrow();
+  }
+
+  private boolean beats(Tradeoffs other) {
+    return fastestOfSafest()
+        .flatMap(own ->
+            other
+                .fastestOfSafest()
+                .filter(it -> it.point().guarantee() == own.point().guarantee())
+                .flatMap(own::ratioTo))
+        .filter(it -> it.toldApart() && it.estimate() > 1)
+        .isPresent();
+  }
+
+  private Optional<Tradeoff> fastestOfSafest() {
+    return rows.stream()
+        .filter(it -> it.perSecond() != null && it.summary().trusted() && !it.loses().broken())
+        .max(
+            Comparator.comparing((Tradeoff it) -> it.point().guarantee())
+                .thenComparing(Tradeoff::perSecond));
   }
 
   /** Builds, faults and background I/O have comparisons of their own. */

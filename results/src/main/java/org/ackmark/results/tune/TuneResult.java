@@ -31,7 +31,8 @@ import org.ackmark.results.tune.TunedSetting.Place;
  * @param skippedKnobs the parameters that were not tuned because they are irrelevant here, each
  *     with the reason; absent in files of earlier versions
  * @param storeKeys the number of keys in the store whose puts were timed; absent for a bare log
- * @param quorums the verdict of each quorum; absent unless there are several. Since 1.8
+ * @param alternatives the verdict of each quorum or number of shards; absent unless there are
+ *     several. Since 1.8
  */
 @RecordBuilder
 public record TuneResult(
@@ -49,7 +50,7 @@ public record TuneResult(
     List<KnobCurve> curves,
     List<String> skippedKnobs,
     Integer storeKeys,
-    List<QuorumVerdict> quorums)
+    List<Alternative> alternatives)
     implements TuneResultBuilder.With {
   private static final String FILE = "tune.json";
 

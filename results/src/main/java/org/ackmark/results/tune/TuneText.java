@@ -21,7 +21,7 @@ public final class TuneText {
   public static Document document(TuneResult result) {
     TuneWords words = new TuneWords(result);
     Document text = new Document(INDENT);
-    words.quorums().forEach(text::paragraph);
+    words.alternatives().forEach(text::paragraph);
     text.space().strong(words.answer());
     words.remarks().forEach(text::paragraph);
     List<TunedSetting> others =

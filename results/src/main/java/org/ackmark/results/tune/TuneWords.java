@@ -42,33 +42,34 @@ public record TuneWords(TuneResult result) {
     };
   }
 
-  /** Returns a sentence for each of several quorums, and one on how far it was tuned. */
-  public List<String> quorums() {
-    if (result.quorums() == null) {
+  /** Returns a sentence for each of several alternatives, and one on how far it was tuned. */
+  public List<String> alternatives() {
+    if (result.alternatives() == null) {
       return List.of();
     }
     List<String> lines = new ArrayList<>();
     result
-        .quorums()
+        .alternatives()
         .forEach(it ->
             lines.add(
                 "%s with %s: %s."
                     .formatted(
                         it.clause(),
-                        it.setting().setting().replaceFirst(" on \\d/.*", ""),
+                        it.setting().setting().replaceFirst(" on \\d+(/| shards).*", ""),
                         reason(it.setting()))));
-    result.quorums().stream()
-        .map(QuorumVerdict::settle)
+    result.alternatives().stream()
+        .map(Alternative::settle)
         .filter(Objects::nonNull)
         .distinct()
         .filter(it -> !it.equals(result.settle()))
         .forEach(lines::add);
-    if (result.quorums().stream()
+    if (result.alternatives().stream()
         .anyMatch(it ->
             it.outcome() != Objective.Outcome.MET
                 && it.setting().blocks() > 0
                 && !it.setting().setting().equals(result.best().setting()))) {
-      lines.add("Other settings may do better; to search those of a quorum, tune it by itself.");
+      lines.add(
+          "Other settings may do better; to search those of one of these, tune it by itself.");
     }
     return lines;
   }

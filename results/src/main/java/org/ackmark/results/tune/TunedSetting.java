@@ -39,6 +39,8 @@ import org.ackmark.results.crash.LossBound;
  *     version
  * @param knownFlaws names the accepted flaws by which it loses more than its bounds; absent for
  *     none. Since 1.7
+ * @param shards the number of logs with these options; absent for one. The loss limits are those of
+ *     all together. Since 1.8
  */
 @RecordBuilder
 public record TunedSetting(
@@ -60,7 +62,8 @@ public record TunedSetting(
     boolean promiseBroken,
     String replication,
     List<Time> times,
-    String knownFlaws) {
+    String knownFlaws,
+    Integer shards) {
 
   /**
    * A statistic of the response time over all records, or of the typical block if that is higher.

@@ -44,7 +44,7 @@ class TuneReportTest {
         false,
         null,
         null,
-        null);
+        null, null);
   }
 
   private static TuneResult result() {

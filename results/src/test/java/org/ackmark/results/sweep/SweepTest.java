@@ -24,7 +24,10 @@ import org.ackmark.results.report.RunSections;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.StoreRun;
+import org.ackmark.results.tradeoff.Tradeoffs;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SweepTest {
   private static final long MS = 1_000_000;
@@ -268,5 +271,55 @@ class SweepTest {
           it -> it.withKnobs(Parameters.of(Map.of("groupDelayNs", ms * MS, "groupSiblings", 5))));
     }
     assertTrue(text("").contains("only a maximum. This affects group-10ms."), text(""));
+  }
+
+  private void addShards(String log, double slowestShare) {
+    add(log(log, 64), 1_000);
+    add(
+        log(log, 64).with(Parameters.of(Map.of("shards", 4))),
+        500,
+        it -> it.withMetrics(new TreeMap<>(Map.of("slowestShardShare", slowestShare))));
+  }
+
+  @Test
+  void shouldNameAStarvedShardAndLimitsThatHoldForEachLog() {
+    addShards("group", 0.9);
+    assertEquals(
+        List.of("group is 0.50 times as fast on 4 shards as on 1 shard."),
+        sentences("--shards 1,4"));
+    assertTrue(text("").contains("syncs/"), text(""));
+    assertFalse(text("").matches(".*(starved|per log).*"), text(""));
+
+    addShards("async", 0.25);
+    assertTrue(
+        text("").matches(".*starved: async on 4 shards, with as little as 25 %.*per log.*"),
+        text(""));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.98, 3, 64, true",
+    "0.5, 3, 64, false",
+    "0.98, 0.1, 64, false",
+    "0.98, 3, 1, false"
+  })
+  void shouldSuggestShardsOnlyIfTheyCouldUseAnotherCore(
+      double busy, double spare, int writers, boolean suggests) {
+    add(
+        log("async", writers),
+        1_000,
+        it ->
+            it.withMetrics(
+                new TreeMap<>(
+                    Map.of("generatorCpuNs", busy * it.durationNs(), "spareCores", spare))));
+    assertEquals(suggests, text("").contains("--shards 1,2"), text(""));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3000, 4", "1005, 1", "500, 1"})
+  void shouldRecommendMoreShardsOnlyIfTheyPay(long rateOnFour, int shards) {
+    add(log("group", 64), 1_000);
+    add(log("group", 64).with(Parameters.of(Map.of("shards", 4))), rateOnFour);
+    assertEquals(shards, Tradeoffs.main(sections("").tradeoffs()).orElseThrow().load().shards());
   }
 }

@@ -198,7 +198,7 @@ class FallTest {
             .metric(Metric.GENERATOR_CPU_NS.label(), cores * 1e9)
             .ok());
     String verbose = ResultTable.of(run.observations).render(TableStyle.plain());
-    assertEquals(said, verbose.contains("one core limits async"), verbose);
+    assertEquals(said, verbose.contains("a whole core in async"), verbose);
   }
 
   @Test

@@ -62,13 +62,13 @@ record BottleneckAnalysis(MachineUse machine, LogUse log) {
   }
 
   private Limit runningRate() {
-    if (uses(machine.cpus()) || (!log.commitsWait() && uses(1))) {
+    if (uses(machine.cpus()) || (!log.commitsWait() && uses(log.shards()))) {
       return processor();
     }
     if (log.busyShare() >= BUSY_DEVICE_SHARE) {
       return device().limit();
     }
-    if ((log.seenWhole() && uses(1)) || machine.share(Wait.PROCESSOR) >= LARGE_SHARE) {
+    if ((log.seenWhole() && uses(log.shards())) || machine.share(Wait.PROCESSOR) >= LARGE_SHARE) {
       return processor();
     }
     return device()

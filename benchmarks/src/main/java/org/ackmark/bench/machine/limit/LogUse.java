@@ -14,6 +14,7 @@ package org.ackmark.bench.machine.limit;
  * @param mapped whether the log writes to a memory-mapped file, in which case a sync can write
  *     whole folios (groups of pages)
  * @param seenWhole false if commits also wait for something unmeasured, such as other replicas
+ * @param shards the number of logs. The rates are their sums, and {@code busyShare} is their mean
  */
 public record LogUse(
     double syncsPerSecond,
@@ -24,10 +25,11 @@ public record LogUse(
     Long smallSyncNs,
     boolean commitsWait,
     boolean mapped,
-    boolean seenWhole) {
+    boolean seenWhole,
+    int shards) {
   /** Returns the mean time of a sync and the writes before it. There must have been syncs. */
   double meanSyncNs() {
-    return busyShare * 1e9 / syncsPerSecond;
+    return shards * busyShare * 1e9 / syncsPerSecond;
   }
 
   double bytesPerSync() {

@@ -25,6 +25,13 @@ public record SlowCommits(long fromNs, Map<Wait, Long> byWait) {
     byWait = Map.copyOf(byWait);
   }
 
+  /** Adds the commits of another shard. */
+  public SlowCommits plus(SlowCommits other) {
+    Map<Wait, Long> sum = new HashMap<>(byWait);
+    other.byWait.forEach((wait, count) -> sum.merge(wait, count, Long::sum));
+    return new SlowCommits(Math.max(fromNs, other.fromNs), sum);
+  }
+
   public long count() {
     return byWait.values().stream().mapToLong(Long::longValue).sum();
   }

@@ -47,7 +47,8 @@ class BottleneckAnalysisTest {
             smallSyncNs,
             commitsWait,
             mapped,
-            seenWhole));
+            seenWhole,
+            1));
   }
 
   private Cause ofRate() {

@@ -18,40 +18,44 @@ import org.ackmark.results.Objective;
 import org.ackmark.results.Replication;
 
 /**
- * Tunes several quorums. It first verifies the likeliest setting of each, so that each gets a
- * verdict, and gives the remaining time to a {@link Tuner} for the best. Not thread-safe; single
- * use.
+ * Tunes several quorums, or several numbers of shards. It first verifies the likeliest setting of
+ * each, so that each gets a verdict, and gives the remaining time to a {@link Tuner} for the best.
+ * Not thread-safe; single use.
  */
-final class QuorumSearch {
+final class AlternativeSearch {
   private final Candidates candidates;
   private final Requirement requirement;
   private final TimedTrials trials;
   private final Tuner.LossJudge losses;
   private final Map<Candidates, VerifiedSetting> verdicts = new LinkedHashMap<>();
 
-  QuorumSearch(Candidates candidates, TimedTrials trials, Tuner.LossJudge losses) {
+  AlternativeSearch(Candidates candidates, TimedTrials trials, Tuner.LossJudge losses) {
     this.candidates = candidates;
     this.requirement = candidates.space().requirement();
     this.trials = trials;
     this.losses = losses;
   }
 
-  /** Returns the best setting of each quorum that has one to try. */
+  /** Returns the best setting of each alternative that has one to try. */
   List<VerifiedSetting> verdicts() {
     return List.copyOf(verdicts.values());
   }
 
-  /** Blocks until the search has ended, and reports the first verdict of each quorum on the way. */
+  /**
+   * Blocks until the search has ended, and reports the first verdict of each alternative on the
+   * way.
+   */
   TuningResult tune(Consumer<VerifiedSetting> progress) throws IOException, InterruptedException {
-    Collection<Candidates> quorums = candidates.byQuorum();
-    List<Candidate> firsts = quorums.stream().map(Candidates::likeliest).toList();
+    Collection<Candidates> alternatives = candidates.byAlternative();
+    List<Candidate> firsts = alternatives.stream().map(Candidates::likeliest).toList();
     Map<Candidate, String> broken = losses.broken(firsts).orElse(Map.of());
-    for (Candidates quorum : quorums) {
-      int later = quorums.size() - verdicts.size() - 1;
+    for (Candidates alternative : alternatives) {
+      int later = alternatives.size() - verdicts.size() - 1;
       long reservedNs = trials.leftNs() / (later + 1) * later;
       verdicts.put(
-          quorum, verified(quorum.likeliest(), broken.get(quorum.likeliest()), reservedNs));
-      progress.accept(verdicts.get(quorum));
+          alternative,
+          verified(alternative.likeliest(), broken.get(alternative.likeliest()), reservedNs));
+      progress.accept(verdicts.get(alternative));
     }
     Candidates chosen = best();
     if (trials.allowsSearch(verdicts.get(chosen).finalist().ratePerSecond())) {
@@ -105,7 +109,8 @@ final class QuorumSearch {
   }
 
   /**
-   * Of the quorums that meet the objective, the one that lets most machines fail; else the nearest.
+   * Of those that meet the objective, the one that lets most machines fail, and at equal rates the
+   * one with the fewest shards; else the nearest.
    */
   private Candidates best() {
     Comparator<VerifiedSetting> order =
@@ -113,13 +118,17 @@ final class QuorumSearch {
             .thenComparingInt(
                 it -> it.outcome() == Objective.Outcome.MET ? -mayFail(it.candidate().log()) : 0)
             .thenComparingLong(it -> -it.finalist().ratePerSecond())
+            .thenComparingInt(
+                it -> it.outcome() == Objective.Outcome.MET ? it.candidate().log().shards() : 0)
             .thenComparingLong(VerifiedSetting::p99Ns);
     return Collections.min(verdicts.keySet(), Comparator.comparing(verdicts::get, order));
   }
 
   /** Counts the machines that may stay down. What a reboot may lose is part of the requirement. */
   private static int mayFail(LogSpec log) {
-    return Replication.mayFail(log.replicas(), log.replication().orElseThrow().quorum().w(), true);
+    return log.replication()
+        .map(on -> Replication.mayFail(log.replicas(), on.quorum().w(), true))
+        .orElse(0);
   }
 
   /**
@@ -144,19 +153,19 @@ final class QuorumSearch {
     return setting.blocks().size() >= TimeBudget.MIN_BLOCKS || setting.isBroken();
   }
 
-  private TuningResult unrefined(Candidates quorum) {
-    VerifiedSetting best = verdicts.get(quorum);
+  private TuningResult unrefined(Candidates alternative) {
+    VerifiedSetting best = verdicts.get(alternative);
     List<RuledOut> others = new ArrayList<>();
-    quorum.tried().stream()
+    alternative.tried().stream()
         .filter(it -> !it.equals(best.candidate()))
         .forEach(it -> others.add(RuledOut.untried(it, "not verified within the time limit")));
-    others.addAll(quorum.ruledOut());
+    others.addAll(alternative.ruledOut());
     return new TuningResult(
         best,
         Optional.empty(),
         others,
         Optional.empty(),
         OptionalLong.empty(),
-        new TrialTable(quorum.space()));
+        new TrialTable(alternative.space()));
   }
 }

@@ -4,23 +4,25 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Objective;
 
 /**
- * Whether one of several quorums meets the objective of {@code ackmark tune}. Immutable.
+ * Whether one of several quorums, or numbers of shards, meets the objective of {@code ackmark
+ * tune}. Immutable.
  *
- * @param quorum W and N, such as {@code 2 of 3}
- * @param setting the setting on which the verdict rests. Only one quorum's settings are searched
+ * @param name such as {@code 2 of 3} or {@code 4 shards}
+ * @param setting the setting on which the verdict rests. Only one alternative's settings are
+ *     searched
  * @param settle how to get a conclusive verdict; absent if this is one
  */
-public record QuorumVerdict(
-    String quorum, Objective.Outcome outcome, TunedSetting setting, String settle) {
-  public QuorumVerdict {
-    Checks.text("quorum", quorum);
+public record Alternative(
+    String name, Objective.Outcome outcome, TunedSetting setting, String settle) {
+  public Alternative {
+    Checks.text("name", name);
     Checks.present("outcome", outcome);
     Checks.present("setting", setting);
   }
 
   /** Returns a clause such as {@code 2 of 3 meets the objective}. */
   public String clause() {
-    return quorum
+    return (name.contains("shard") ? "Using " + name : name)
         + switch (outcome) {
           case MET -> " meets the objective";
           case NOT_MET -> " misses the objective";

@@ -15,11 +15,12 @@ import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.subject.Sharding;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.wal.Variant;
 import org.junit.jupiter.api.Test;
 
-class QuorumSearchTest {
+class AlternativeSearchTest {
   private final SimulatedTrials machine =
       new SimulatedTrials(1, 0.02).log(Variant.GROUP, 1_000_000);
   private final List<String> told = new ArrayList<>();
@@ -37,7 +38,8 @@ class QuorumSearchTest {
             OptionalLong.empty());
     return Candidates.of(
         asked,
-        new Candidates.Facts(200_000, null, 4096).fixing(Change.parse(List.of(fixed))),
+        new Candidates.Facts(200_000, null, 4096)
+            .fixing(Change.parse(List.of(fixed)), List.of(new Sharding(1, 0, Set.of()))),
         Optional.empty(),
         List.of());
   }
@@ -47,11 +49,11 @@ class QuorumSearchTest {
     Candidates all = candidates(objective, "1,3,5");
     TimedTrials trials =
         machine.timed(all.space().requirement(), TimeUnit.MINUTES.toNanos(minutes));
-    return new QuorumSearch(all, trials, _ -> Optional.of(Map.of()))
+    return new AlternativeSearch(all, trials, _ -> Optional.of(Map.of()))
         .tune(it -> {
           assertEquals(
               1, Set.copyOf(machine.loaded).size(), "settings were searched before the verdict");
-          told.add(it.candidate().quorum() + " " + it.outcome());
+          told.add(it.candidate().alternative() + " " + it.outcome());
         });
   }
 
@@ -59,7 +61,7 @@ class QuorumSearchTest {
   void shouldJudgeEachQuorumAndThenRefineTheSafestThatPasses() throws Exception {
     TuningResult result = tune("p99<4ms,20k/s", 10);
     assertEquals(List.of("1 of 1 MET", "2 of 3 MET", "3 of 5 NOT_MET"), told);
-    assertEquals("2 of 3", result.best().candidate().quorum());
+    assertEquals("2 of 3", result.best().candidate().alternative());
     assertTrue(Set.copyOf(machine.loaded).size() > 1, "nothing was refined");
   }
 
@@ -67,12 +69,12 @@ class QuorumSearchTest {
   void shouldKeepAVerdictIfNoTimeRemainsForRefining() throws Exception {
     TuningResult result = tune("p99<50ms,20k/s", 2);
     assertEquals(Outcome.MET, result.outcome());
-    assertEquals("3 of 5", result.best().candidate().quorum());
+    assertEquals("3 of 5", result.best().candidate().alternative());
   }
 
   @Test
   void shouldJudgeEachQuorumWithoutAGivenRate() throws Exception {
-    assertEquals("2 of 3", tune("p99<4ms", 5).best().candidate().quorum());
+    assertEquals("2 of 3", tune("p99<4ms", 5).best().candidate().alternative());
     assertEquals(3, told.size());
   }
 
@@ -104,5 +106,38 @@ class QuorumSearchTest {
     assertEquals(
         1 << 20,
         candidates("1k/s,lose 1MiB", "3", "async.interval=100ms").likeliest().options().lagBytes());
+  }
+
+  private static Candidates onShards(String objective) {
+    List<Sharding> shardings =
+        List.of(new Sharding(1, 1024, Set.of()), new Sharding(4, 1024, Set.of()));
+    return Candidates.of(
+        Requirement.parse(objective),
+        new Candidates.Facts(200_000, null, 4096).fixing(List.of(), shardings),
+        Optional.empty(),
+        List.of());
+  }
+
+  @Test
+  void shouldNotLetTheShardsTogetherLoseMoreThanIsAllowed() {
+    Candidates four = List.copyOf(onShards("1k/s,lose 1MiB").byAlternative()).getLast();
+    for (Candidate each : four.space().curve(four.likeliest(), SearchKnob.LAG)) {
+      assertEquals(256 << 10, each.options().lagBytes());
+      assertEquals(1 << 20, each.promisedLoss(four.space().requirement()).bytes());
+    }
+  }
+
+  @Test
+  void shouldTakeNoMoreShardsThanTheObjectiveNeeds() throws Exception {
+    Candidates all = onShards("p99<50ms,20k/s");
+    TuningResult result =
+        new AlternativeSearch(
+                all,
+                machine.timed(all.space().requirement(), TimeUnit.MINUTES.toNanos(10)),
+                _ -> Optional.of(Map.of()))
+            .tune(it -> told.add(it.candidate().alternative() + " " + it.outcome()));
+
+    assertEquals(List.of("1 shard MET", "4 shards MET"), told);
+    assertEquals(1, result.best().candidate().log().shards());
   }
 }

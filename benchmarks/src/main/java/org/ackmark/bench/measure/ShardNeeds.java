@@ -1,0 +1,140 @@
+package org.ackmark.bench.measure;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.Optional;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.AvailableMemory;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.process.Heap;
+import org.ackmark.bench.scenario.Scenario;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.Quantities;
+import org.ackmark.wal.Level;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.io.FileMethod;
+
+/**
+ * What the shards of one measurement need beside disk space. A third-party log is taken to need as
+ * much as {@code group} with its defaults. Immutable.
+ *
+ * @param heapBytes mostly the histograms of the load generators
+ * @param bufferBytes the logs' memory outside the heap
+ */
+public record ShardNeeds(int shards, long heapBytes, long bufferBytes, long openFiles) {
+  public static final ShardNeeds NONE = new ShardNeeds(1, 0, 0, 0);
+
+  private static final long HISTOGRAM_BYTES = 280_000;
+  private static final int CLOSED_LOOP_HISTOGRAMS = 3;
+
+  /** Three recorders, the times of the disk, and the slowest commits and calls. */
+  private static final int OPEN_LOOP_HISTOGRAMS = 13;
+
+  /** Buffers for padding and for snapshots, and the stacks of a shard's threads. */
+  private static final long BESIDE_BUFFER_BYTES = 3L << 19;
+
+  private static final long JVM_BYTES = 128L << 20;
+  private static final int JVM_FILES = 150;
+  private static final int FILES_PER_LOG = 6;
+  private static final int MAX_UNSYNCED_SEGMENTS = 64;
+
+  public static ShardNeeds ofClosedLoop(LogSpec log, Scenario scenario) {
+    return of(log, scenario, CLOSED_LOOP_HISTOGRAMS);
+  }
+
+  public static ShardNeeds ofOpenLoop(LogSpec log, Scenario scenario) {
+    return of(log, scenario, OPEN_LOOP_HISTOGRAMS);
+  }
+
+  private static ShardNeeds of(LogSpec log, Scenario scenario, int histograms) {
+    int shards = log.shards();
+    if (shards == 1) {
+      return NONE;
+    }
+    WalOptions options = MeasuredLog.storedOptions(log);
+    int ofBreakdown =
+        scenario.sizes() != null
+            ? 2 + scenario.sizes().sizes().size()
+            : scenario.background() != null ? 3 : 0;
+    long groups =
+        log.fileMethod().filter(FileMethod::direct).isPresent() ? options.groupsInFlight() : 0;
+    return new ShardNeeds(
+        shards,
+        HISTOGRAM_BYTES * shards * (histograms + ofBreakdown),
+        shards * (options.bufferBytes() + groups * options.groupCapBytes() + BESIDE_BUFFER_BYTES),
+        JVM_FILES
+            + (log.hasFiles() ? shards * (FILES_PER_LOG + unsyncedSegments(log, options)) : 0));
+  }
+
+  /** A segment stays open until it is synced. */
+  private static long unsyncedSegments(LogSpec log, WalOptions options) {
+    return log.level() == Level.SYNCED
+        ? 0
+        : Math.min(MAX_UNSYNCED_SEGMENTS, Math.ceilDiv(options.lagBytes(), options.segmentBytes()));
+  }
+
+  /** Returns what suffices for this measurement and then the other. */
+  public ShardNeeds max(ShardNeeds other) {
+    return new ShardNeeds(
+        Math.max(shards, other.shards),
+        Math.max(heapBytes, other.heapBytes),
+        Math.max(bufferBytes, other.bufferBytes),
+        Math.max(openFiles, other.openFiles));
+  }
+
+  /** Returns the needs of a JVM with this heap in words; empty without shards. */
+  public Optional<String> words(Heap heap) {
+    return shards == 1
+        ? Optional.empty()
+        : Optional.of(
+            "%s shards need about %s of memory and %s open files"
+                .formatted(
+                    shards, Quantities.size(memoryBytes(heap)), Quantities.number(openFiles)));
+  }
+
+  /**
+   * Checks that a JVM with this heap can run the shards on this machine.
+   *
+   * @throws UsageException if it can't
+   */
+  public void require(Heap heap) {
+    if (shards > 1) {
+      long maxFiles =
+          ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+              ? unix.getMaxFileDescriptorCount()
+              : Long.MAX_VALUE;
+      require(
+          heap,
+          AvailableMemory.bytes(KernelFiles.live()),
+          Runtime.getRuntime().maxMemory(),
+          maxFiles);
+    }
+  }
+
+  /** A JVM may have {@code maxHeapBytes} of heap, and as much again in buffers. */
+  void require(Heap heap, long freeBytes, long maxHeapBytes, long maxFiles) {
+    if (openFiles > maxFiles) {
+      throw new UsageException(
+          "%s shards need about %s open files, but the limit is %s; raise it with ulimit -n, or use fewer shards"
+              .formatted(shards, Quantities.number(openFiles), Quantities.number(maxFiles)));
+    }
+    requireBytes("memory", memoryBytes(heap), freeBytes, "");
+    requireBytes("memory for their heap", heapBytes + JVM_BYTES, maxHeapBytes, "");
+    requireBytes(
+        "memory for their buffers", bufferBytes, maxHeapBytes, ", or a smaller log.bufferBytes");
+  }
+
+  private void requireBytes(String what, long needed, long available, String otherFix) {
+    if (needed > available) {
+      throw new UsageException(
+          "%s shards need about %s of %s, but only %s is available; use fewer shards%s"
+              .formatted(
+                  shards, Quantities.size(needed), what, Quantities.size(available), otherFix));
+    }
+  }
+
+  private long memoryBytes(Heap heap) {
+    return Math.max(heap.bytes(), heapBytes) + bufferBytes + JVM_BYTES;
+  }
+}

@@ -1,0 +1,121 @@
+package org.ackmark.results.table;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
+import org.ackmark.results.Status;
+import org.ackmark.results.crash.MeasuredLoad;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.text.Phrases;
+
+/** Says what a reader must know about sharded rows, and where shards are worth trying. Pure. */
+public final class ShardNotes {
+  private static final int MAX_NAMED = 2;
+  private static final double STARVED_SHARE = 0.5;
+  private static final double WHOLE_CORE = 0.9;
+  private static final double SPARE_CORES = 0.5;
+
+  private ShardNotes() {}
+
+  /** Returns the notes for the measurements behind a table; usually none. */
+  static List<String> of(List<Observation> used) {
+    return Stream.of(starved(used), lossLimits(used), segments(used), suggestion(used))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** Returns a sentence if a shard got less than half of its share in any of the measurements. */
+  public static Optional<String> starved(List<Observation> used) {
+    List<String> rows = new ArrayList<>();
+    Groups.by(used, Observation::point)
+        .forEach((point, own) -> {
+          DoubleSummaryStatistics low =
+              own.stream()
+                  .flatMapToDouble(it -> Metric.SLOWEST_SHARD_SHARE.of(it).stream())
+                  .filter(it -> it < STARVED_SHARE)
+                  .summaryStatistics();
+          if (low.getCount() > 0) {
+            rows.add(
+                "%s%s, with as little as %s %% of its share, in %s of %s"
+                    .formatted(
+                        point.variantWithQuorum(),
+                        point.offeredWords(),
+                        (int) (100 * low.getMin()),
+                        low.getCount(),
+                        Quantities.count(own.size(), "measurement")));
+          }
+        });
+    return rows.isEmpty()
+        ? Optional.empty()
+        : Optional.of("A shard starved: " + Phrases.first(MAX_NAMED, "; ", rows) + ".");
+  }
+
+  private static Optional<String> lossLimits(List<Observation> used) {
+    return used.stream()
+        .map(Observation::point)
+        .filter(it ->
+            it.shards() > 1
+                && it.guarantee() != Guarantee.POWER_LOSS
+                && it.guarantee() != Guarantee.NOTHING)
+        .map(Point::shards)
+        .max(Integer::compare)
+        .map(shards ->
+            "Losses and their limits are per log: %1$s shards can together lose %1$s times as many writes, from the same span of time."
+                .formatted(shards));
+  }
+
+  private static Optional<String> segments(List<Observation> used) {
+    return used.stream()
+        .filter(it ->
+            it.point().shards() > 1
+                && it.point().guarantee() != Guarantee.NOTHING
+                && it.knobs().values().get("segmentBytes") instanceof Long)
+        .max(Comparator.comparingInt(it -> it.point().shards()))
+        .map(it ->
+            "Each of %s shards has segments of %s (log.segmentBytes)."
+                .formatted(
+                    it.point().shards(),
+                    Quantities.size((Long) it.knobs().values().get("segmentBytes"))));
+  }
+
+  private static Optional<String> suggestion(List<Observation> used) {
+    int most = used.stream().mapToInt(it -> it.point().shards()).max().orElse(1);
+    List<String> logs =
+        Groups.by(used, Observation::point).values().stream()
+            .filter(own ->
+                own.getFirst().point().shards() == most
+                    && 2 * own.stream().filter(ShardNotes::couldUseMoreCores).count() > own.size())
+            .map(own -> own.getFirst().point().variant())
+            .distinct()
+            .toList();
+    return logs.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "One core limits %s, and CPU time is left; try --shards %s,%s."
+                .formatted(Phrases.first(MAX_NAMED, ", ", logs), most, 2 * most));
+  }
+
+  private static boolean couldUseMoreCores(Observation window) {
+    Point point = window.point();
+    return fillsCore(window)
+        && Metric.SPARE_CORES.of(window).orElse(0) >= SPARE_CORES
+        && point.writers() >= 2 * point.shards()
+        && Replication.of(point).isEmpty()
+        && (point.shards() > 1 || !MeasuredLoad.of(window).thirdParty())
+        && (point.offeredPerSecond() == 0 || window.status() == Status.MISSED);
+  }
+
+  /** Returns whether one thread was busy for nearly all of a measurement. */
+  static boolean fillsCore(Observation window) {
+    return Metric.GENERATOR_CPU_NS.of(window).orElse(0) > WHOLE_CORE * window.durationNs();
+  }
+}
