@@ -2,7 +2,7 @@
 """Opens pull requests against the example project, and checks the verdict of its CI script on each.
 
 Unpacks an archive of `ackmark package`, and turns its my-log into a Git repository in a temporary directory.
-Exits with 1 if a verdict is wrong. "early" needs root, or sudo without a password.
+Exits with 1 if a verdict is wrong. "early" and "known-flaws" need root, or sudo without a password.
 """
 
 import argparse
@@ -68,17 +68,32 @@ def job(repository: pathlib.Path, title: str, expected: int, *words: str) -> boo
     return code == expected
 
 
-def pull_request(repository: pathlib.Path, name: str) -> bool:
-    git(repository, "switch", "-qC", name, "main")
+def commit(repository: pathlib.Path, name: str, base: str, edits: list[tuple[str, str]]) -> None:
+    git(repository, "switch", "-qC", name, base)
     source = repository / "MyLog.java"
     text = source.read_text()
-    for old, new in CHANGES[name].edits:
+    for old, new in edits:
         if text.count(old) != 1:
             sys.exit(f"MyLog.java must contain this once: {old}")
         text = text.replace(old, new)
     source.write_text(text)
     git(repository, "commit", "-qam", name)
-    return job(repository, name, CHANGES[name].exit_code, "pull-request", "main")
+
+
+def pull_request(repository: pathlib.Path, name: str, base: str = "main") -> bool:
+    commit(repository, name, base, CHANGES[name].edits)
+    return job(repository, name, CHANGES[name].exit_code, "pull-request", base)
+
+
+def known_flaws(repository: pathlib.Path) -> bool:
+    """A log that refuses to open after a torn record passes, until it also acknowledges too early."""
+    (repository / "known-flaws.txt").write_text("power:error/torn-record\n")
+    git(repository, "add", "known-flaws.txt")
+    refusal = 'if (end < file.length()) { file.close(); throw new IOException("torn record"); }'
+    commit(repository, "flawed", "main", [("file.setLength(end);", refusal)])
+    right = [pull_request(repository, name, "flawed") for name in ("none", "early")]
+    summary = (repository / "ackmark-out/summary.md").read_text()
+    return all(right) and "failure group" in summary and "replay" in summary
 
 
 def nights(repository: pathlib.Path) -> bool:
@@ -93,17 +108,20 @@ def nights(repository: pathlib.Path) -> bool:
             print("WARNING: THE BASELINE SKIPPED: the first night was disturbed, so it can't be stored")
             break  # without a baseline, the second night would only repeat the first
     kept = list(pathlib.Path(os.environ["BASELINES"]).rglob("run.json"))
+    right.append(not valid or (repository / "ackmark-out/history.html").exists())
     return all(right) and len(kept) == valid and job(repository, "nothing to accept", 2, "accept")
 
 
 def main() -> int:
+    stories = {"nights": nights, "known-flaws": known_flaws}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("archive")
-    parser.add_argument("jobs", nargs="*", metavar="JOB", help=f"nights, or some of {list(CHANGES)} (the default)")
+    parser.add_argument("jobs", nargs="*", metavar="JOB",
+                        help=f"nights, known-flaws, or some of {list(CHANGES)} (the default)")
     parser.add_argument("--short", action="store_true", help="measure too briefly for a verdict on speed")
     parser.add_argument("--in", dest="parent", default="/var/tmp", help="a directory on the disk to measure")
     options = parser.parse_args()
-    for name in set(options.jobs) - {"nights", *CHANGES}:
+    for name in set(options.jobs) - {*stories, *CHANGES}:
         parser.error(f"there is no job {name}")
     with tempfile.TemporaryDirectory(dir=options.parent) as scratch:
         home, repository = pathlib.Path(scratch, "ackmark"), pathlib.Path(scratch, "team")
@@ -118,7 +136,7 @@ def main() -> int:
         if options.short:
             os.environ.update(RUN_OPTIONS=SHORT, STATES="30")
         names = options.jobs or list(CHANGES)
-        right = [nights(repository) if name == "nights" else pull_request(repository, name) for name in names]
+        right = [stories[name](repository) if name in stories else pull_request(repository, name) for name in names]
     return 0 if all(right) else 1
 
 

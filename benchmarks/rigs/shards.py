@@ -12,47 +12,63 @@ Each part takes about three minutes. Exits with 1 if a median misses its bound.
 import concurrent.futures
 import json
 import pathlib
+import random
+import re
+import signal
 import statistics
 import subprocess
 import sys
 import tempfile
+from collections.abc import Callable
 
 ACKMARK = pathlib.Path(__file__).resolve().parents[2] / "ackmark"
 SHARDS = (1, 4, 16)
 
 
-def ackmark(directory: str, profile: dict[str, object]) -> dict[int, float]:
-    """Returns the commits per second for each number of shards."""
+def ackmark(directory: str, profile: dict[str, object], between: Callable[[], None]) -> dict[int, list[float]]:
+    """Returns the commits per second in each block, by shards. After each block, Ackmark stops for `between`."""
     with tempfile.TemporaryDirectory(dir=directory) as scratch:
         (pathlib.Path(scratch) / "shards.yaml").write_text(json.dumps(profile), encoding="utf-8")
-        subprocess.run([str(ACKMARK), "run", "shards.yaml", "--allow-busy", "--dir", "data", "--out", "out"],
-                       cwd=scratch, capture_output=True, check=True)
+        with subprocess.Popen([str(ACKMARK), "run", "shards.yaml", "--allow-busy", "--dir", "data", "--out", "out"],
+                              cwd=scratch, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as run:
+            for _ in filter(re.compile(r"block \d+ of").match, run.stderr or ()):
+                run.send_signal(signal.SIGSTOP)
+                try:
+                    between()
+                finally:
+                    run.send_signal(signal.SIGCONT)
+        if run.returncode != 0:
+            sys.exit(f"ackmark run ended with {run.returncode}")
         lines = (pathlib.Path(scratch) / "out/observations.jsonl").read_text(encoding="utf-8").splitlines()
-    return {row.get("params", {}).get("shards", 1): row["commitsPerSecond"] for row in map(json.loads, lines)}
+    rates: dict[int, list[float]] = {}
+    for row in map(json.loads, lines):
+        rates.setdefault(row.get("params", {}).get("shards", 1), []).append(row["commitsPerSecond"])
+    return rates
 
 
-def fio(directory: str, jobs: int) -> float:
-    """Returns the synced writes per second of all jobs."""
-    with tempfile.TemporaryDirectory(dir=directory) as scratch:
-        common = ["fio", "--name=shard", "--size=16m", "--rw=write", f"--numjobs={jobs}", "--invalidate=0"]
-        subprocess.run([*common, "--bs=4k", "--end_fsync=1"], cwd=scratch, capture_output=True, check=True)
-        report = subprocess.check_output([*common, "--bs=1k", "--fdatasync=1", "--time_based", "--runtime=2",
-                                          "--group_reporting", "--output-format=json"], cwd=scratch)
+def fio(directory: str, jobs: int, options: str) -> float:
+    """Returns the writes per second of all jobs."""
+    command = f"fio --name=shard --size=16m --rw=write --numjobs={jobs} --invalidate=0 --group_reporting {options}"
+    report = subprocess.check_output([*command.split(), "--output-format=json"], cwd=directory)
     return float(json.loads(report)["jobs"][0]["write"]["iops"])
 
 
 def agrees_with_fio(directory: str) -> bool:
-    workloads = [{"benchmark": "commit", "writers": count, "shards": count} for count in SHARDS]
-    rounds = []
-    for _ in range(5):
-        own = ackmark(directory, {"variants": ["sync"], "observation": {"bytes": "2GiB"}, "workloads": workloads})
-        other = {count: fio(directory, count) for count in SHARDS}
-        print("Ackmark", *(f"{own[it]:8,.0f}" for it in SHARDS), "  fio", *(f"{other[it]:8,.0f}" for it in SHARDS))
-        rounds.append((own, other))
+    other: dict[int, list[float]] = {count: [] for count in SHARDS}
+    with tempfile.TemporaryDirectory(dir=directory) as files:
+        def fio_block() -> None:
+            for count in random.sample(SHARDS, len(SHARDS)):
+                other[count].append(fio(files, count, "--bs=1k --fdatasync=1 --time_based --runtime=1"))
+
+        fio(files, max(SHARDS), "--bs=4k --end_fsync=1")
+        own = ackmark(directory, {
+            "variants": ["sync"], "blocks": 16, "observation": {"time": "1s", "bytes": "2GiB", "rehearsal": "20s"},
+            "workloads": [{"benchmark": "commit", "writers": count, "shards": count} for count in SHARDS]}, fio_block)
     agrees = True
-    for count in SHARDS[1:]:
-        gain, expected = (statistics.median(pair[side][count] / pair[side][1] for pair in rounds) for side in (0, 1))
-        print(f"gain of {count} shards: {gain:.2f}, with fio {expected:.2f}; ratio {gain / expected:.2f}")
+    for count in SHARDS:
+        gain, expected = (statistics.median(a / b for a, b in zip(side[count], side[1])) for side in (own, other))
+        print(f"{count:2} shards: {statistics.median(own[count]):,.0f}/s, gain {gain:.2f};"
+              f" fio {statistics.median(other[count]):,.0f}/s, gain {expected:.2f}; ratio {gain / expected:.2f}")
         agrees &= abs(gain / expected - 1) <= 0.2
     return agrees
 
@@ -60,7 +76,8 @@ def agrees_with_fio(directory: str) -> bool:
 def memory(directory: str, shards: int) -> float:
     workload = {"benchmark": "commit", "threadKind": "callbacks", "writers": 64 * shards, "shards": shards}
     window = {"warmUp": "3s", "time": "8s", "bytes": "1TiB"}
-    return ackmark(directory, {"variants": ["memory"], "observation": window, "workloads": [workload]})[shards]
+    profile: dict[str, object] = {"variants": ["memory"], "observation": window, "workloads": [workload]}
+    return ackmark(directory, profile, lambda: None)[shards][0]
 
 
 def scales_like_processes(directory: str) -> bool:

@@ -47,9 +47,10 @@ jobs:
           fi
           code=0
           ackmark/ackmark gate --baseline "$baselines" out --junit out/junit.xml || code=$?
-          [ "$code" -eq 0 ] || [ "$code" -eq 3 ] || exit "$code"
-          [ "$code" -eq 0 ] || echo "::warning title=Ackmark can't tell::the line above says why"
+          case $code in 0 | 1 | 3) ;; *) exit "$code" ;; esac
+          [ "$code" -ne 3 ] || echo "::warning title=Ackmark can't tell::the line above says why"
           [ "$GITHUB_REF_NAME" != "$MAIN_BRANCH" ] || ackmark/ackmark baseline promote out --to "$baselines"
+          [ "$code" -ne 1 ] || exit 1
       - name: Keep the run
         if: always()
         uses: actions/upload-artifact@v7

@@ -50,7 +50,9 @@ public final class Checks {
     }
     atLeast(min, name + ".length", values.length);
     for (int i = 0; i < values.length; i++) {
-      finite(name + "[" + i + "]", values[i]);
+      if (!Double.isFinite(values[i])) {
+        finite(name + "[" + i + "]", values[i]);
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package org.ackmark.results;
 
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.function.Function;
 
@@ -43,7 +44,12 @@ public record Quartiles(double lower, double median, double upper) {
   /** Returns the mean of the middle half of the values. */
   public static double midmean(double... values) {
     int trimmed = (values.length + 1) / 4;
-    return Arrays.stream(sorted(values), trimmed, values.length - trimmed).average().orElseThrow();
+    double[] sorted = sorted(values);
+    DoubleSummaryStatistics middle = new DoubleSummaryStatistics();
+    for (int i = trimmed; i < sorted.length - trimmed; i++) {
+      middle.accept(sorted[i]);
+    }
+    return middle.getAverage();
   }
 
   /** Interpolates between two ranks. */

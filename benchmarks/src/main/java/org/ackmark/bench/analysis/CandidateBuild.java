@@ -16,6 +16,7 @@ import org.ackmark.results.compare.Effect;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.crash.LogInRun;
 import org.ackmark.results.crash.ReplicaLosses;
 import org.ackmark.results.files.RunDirectory;
@@ -71,7 +72,11 @@ final class CandidateBuild {
             observations,
             Stream.concat(stored.stream(), compared).toList(),
             supplied.stream().flatMap(result -> ownRows(result, logs).stream()).toList(),
-            CrashResult.read(files).stream().flatMap(result -> result.rows().stream()).toList())
+            CrashResult.read(files).stream().flatMap(result -> result.rows().stream()).toList(),
+            Stream.concat(
+                    supplied.stream().flatMap(result -> ownFailures(result, logs)),
+                    CrashResult.read(files).stream().flatMap(result -> result.failures().stream()))
+                .toList())
         .verdict()
         .map(speed::with)
         .orElse(speed);
@@ -92,6 +97,16 @@ final class CandidateBuild {
               .formatted(result.id()));
     }
     return own;
+  }
+
+  private Stream<FailingState> ownFailures(CrashResult result, List<LogInRun> logs) {
+    return result.failures().stream()
+        .flatMap(state ->
+            result.rows().stream()
+                .filter(state::of)
+                .flatMap(row -> labels(row, logs))
+                .distinct()
+                .map(state::withVariant));
   }
 
   /** Returns the names that the tested log has in the run. */

@@ -11,10 +11,12 @@ import org.ackmark.bench.input.TextFile;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.Metric;
+import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.history.Annotation;
 import org.ackmark.results.history.History;
 import org.ackmark.results.history.HistoryTable;
 import org.ackmark.results.json.JsonText;
+import org.ackmark.results.report.HistoryPage;
 import org.ackmark.results.verdict.Verdict;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,15 +25,16 @@ import picocli.CommandLine.Parameters;
 /** The {@code ackmark history} command, which shows how benchmark results changed over time. */
 @Command(
     name = "history",
-    description = "List the runs in a directory by date, and show where a metric changed.",
+    description = "Show each benchmark over time, with its changes and open regressions.",
     exitCodeList = {"0:shown, with or without changes", "3:too few comparable runs"},
     footer = {
       "",
       "Example: ackmark history",
+      "         ackmark history baselines/ --out history.html",
       "         ackmark history nightly/ --variant group --metric p99Ns --min-change 5",
       "",
-      "Runs of different machines, methods or profiles form separate series. A change is detected"
-          + " only after several more runs; to check a single run, use ackmark compare.",
+      "The series are those that ackmark gate judges: they continue across a change of the machine"
+          + " or the profile. Small changes are detected only after several more runs.",
       "",
       "Annotations are a JSON list: [{\"date\": \"2026-01-31\", \"text\": \"kernel 6.19\"}]. To"
           + " limit an entry to one log variant, add a \"variant\" field."
@@ -42,8 +45,8 @@ final class HistoryCommand extends ResultCommand {
       arity = "0..1",
       paramLabel = "DIR",
       description =
-          "The directory that contains the runs, or JSON files of JMH (default: results/runs in the"
-              + " checkout).")
+          "The directory that contains the baselines, runs, or JSON files of JMH (default:"
+              + " results/runs in the checkout).")
   private Path folder;
 
   @Option(names = "--variant", split = ",", description = "Show only this variant; repeatable.")
@@ -72,16 +75,34 @@ final class HistoryCommand extends ResultCommand {
               + " exists).")
   private Path annotations;
 
+  @Option(
+      names = "--out",
+      description = "Also write an HTML page with a chart for each benchmark to this file.")
+  private Path out;
+
+  @Option(
+      names = "--margin",
+      paramLabel = "PERCENT",
+      description = "The gate's margin, which decides what fails.")
+  private String margin;
+
+  @Option(names = "--calibration", description = "The gate's calibration file.")
+  private Path calibration;
+
   @Override
   protected ExitCode run() {
     double minChangePercent = minChangePercent();
     Path runs = folder == null ? Checkout.runs() : folder;
-    History all = History.read(runs, metric);
+    History all = History.read(runs, metric, new Comparisons(margin, calibration)::margins);
     List<Annotation> notes = notes(runs);
     notes.forEach(note -> warnOfUnknownVariant(note, all.variants()));
     History history = selected(all).searched(minChangePercent / 100).annotated(notes);
     print(
         json ? JsonText.pretty(history) : HistoryTable.document(history).render(terminal.style()));
+    if (out != null) {
+      DurableFile.replace(out, HistoryPage.render(history, Checkout.versionAndCommit()));
+      terminal.err().println("Written: " + out);
+    }
     return exitCode(history);
   }
 

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.results.PointName;
 import org.ackmark.results.ResultsException;
+import org.ackmark.results.compare.Acceptance;
 import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.JsonReader;
@@ -23,6 +25,14 @@ final class AcceptedFile {
   private static final String NAME = "accepted";
 
   private AcceptedFile() {}
+
+  /** Returns the acceptances in a series of runs. */
+  static List<Acceptance> of(List<StoredRun> runs) {
+    return IntStream.range(0, runs.size())
+        .boxed()
+        .flatMap(i -> read(runs.get(i).path()).map(it -> new Acceptance(i, it)).stream())
+        .toList();
+  }
 
   static Optional<Set<String>> read(Path run) {
     Path file = run.resolve(NAME);

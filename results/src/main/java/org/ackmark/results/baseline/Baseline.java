@@ -100,14 +100,30 @@ public record Baseline(
     return new Baseline(name, fingerprint, profileHash, runs, others);
   }
 
-  /** Returns the baseline without the runs that a candidate can't be compared with. */
+  /**
+   * Returns the baseline without the runs that a candidate can't be compared with. A stored
+   * candidate keeps the verdict of its own night, if the runs before it suffice for one.
+   */
   Baseline forJudging(StoredRun candidate) {
+    int earlier =
+        (int) runs.stream().takeWhile(it -> !identity(it).equals(identity(candidate))).count();
+    if (earlier + 1 < runs.size() && SessionComparison.enough(runs.subList(0, earlier))) {
+      return new Baseline(
+              name,
+              fingerprint,
+              profileHash,
+              runs.subList(0, earlier + 1),
+              accepted.stream().filter(it -> it.run() <= earlier).toList())
+          .forJudging(candidate);
+    }
     Object own = identity(candidate);
-    Predicate<StoredRun> usable =
-        run ->
-            !identity(run).equals(own)
-                && run.run().status() != RunStatus.INTERRUPTED
-                && (run.run().claimsFigures() || !candidate.run().claimsFigures());
+    return only(run ->
+        !identity(run).equals(own)
+            && run.run().status() != RunStatus.INTERRUPTED
+            && (run.run().claimsFigures() || !candidate.run().claimsFigures()));
+  }
+
+  Baseline only(Predicate<StoredRun> usable) {
     List<Acceptance> shifted =
         accepted.stream()
             .map(it ->

@@ -12,6 +12,7 @@ import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Effect;
+import org.ackmark.results.compare.GateReplay;
 import org.ackmark.results.compare.JmhComparison;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
@@ -52,11 +53,18 @@ public record BaselineGate(BaselineStore store, String name, String options) {
     if (baseline == null) {
       return unable(run, store.whyNewSeries(run, name).orElse(null), missing(run));
     }
-    List<StoredRun> level = baseline.runs().subList(baseline.first(), baseline.runs().size());
-    if (baseline.state(now) == Baseline.State.FORMING && run.fromJmh() && !level.isEmpty()) {
+    boolean accepted =
+        baseline.accepted().stream().anyMatch(it -> it.run() == baseline.runs().size());
+    List<StoredRun> level =
+        accepted ? List.of() : baseline.runs().subList(baseline.first(), baseline.runs().size());
+    if (baseline.state(now) == Baseline.State.FORMING
+        && GateReplay.hasForks(run)
+        && !level.isEmpty()) {
       Comparison forks = compared(baseline, run, margins);
       return GateResult.of(
-          run.run().profileName(), run.environment(), List.of(withRemedy(forks, run)));
+          run.run().profileName(),
+          run.environment(),
+          List.of(withPatience(withRemedy(forks, run), baseline.sentence(now))));
     }
     if (baseline.state(now) == Baseline.State.FORMING) {
       return unable(
@@ -64,11 +72,9 @@ public record BaselineGate(BaselineStore store, String name, String options) {
           store.whyNewSeries(run, name).orElse(null),
           "the baseline " + baseline.sentence(now),
           change(baseline, run),
-          level.isEmpty() ? null : loss(compared(baseline, run, margins), run).orElse(null));
+          level.isEmpty() ? null : loss(baseline, run, margins).orElse(null));
     }
-    if (level.isEmpty()) {
-      return unable(run, "this run is the accepted level, so there is nothing to compare it with");
-    }
+
     Comparison comparison = compared(baseline, run, margins);
     boolean fails = comparison.outcome().compareTo(Outcome.INCONCLUSIVE) < 0;
     return fails || baseline.state(now) == Baseline.State.VALID
@@ -105,10 +111,10 @@ public record BaselineGate(BaselineStore store, String name, String options) {
         .of(run, name)
         .map(baseline -> baseline.forJudging(run))
         .filter(baseline -> baseline.first() < baseline.runs().size())
-        .flatMap(baseline -> loss(compared(baseline, run, margins), run));
+        .flatMap(baseline -> loss(baseline, run, margins));
   }
 
-  /** A failed run is not promoted, so only a person can replace a lucky first one. */
+  /** A failed run never moves the reference, so only a person can replace a lucky first one. */
   private Comparison withRemedy(Comparison forks, StoredRun run) {
     if (forks.outcome() != Outcome.REGRESSED) {
       return forks;
@@ -118,6 +124,14 @@ public record BaselineGate(BaselineStore store, String name, String options) {
         "the reference is only one run: measure its commit again to see whether it was lucky");
     notes.add("to accept this run as the new level: " + acceptance(run));
     return forks.withNotes(notes);
+  }
+
+  /** More forks would not help for long, because a valid baseline counts each run as one value. */
+  private static Comparison withPatience(Comparison forks, String forming) {
+    return forks.withNotes(
+        forks.notes().stream()
+            .map(it -> it.startsWith(JmhComparison.MORE_FORKS) ? "the baseline " + forming : it)
+            .toList());
   }
 
   private Comparison compared(Baseline baseline, StoredRun run, Margins margins) {
@@ -132,17 +146,29 @@ public record BaselineGate(BaselineStore store, String name, String options) {
         : SessionComparison.of(first, List.of(run), margins);
   }
 
-  private Optional<String> loss(Comparison comparison, StoredRun run) {
-    return comparison.judged().stream()
+  private Optional<String> loss(Baseline baseline, StoredRun run, Margins margins) {
+    // While a baseline forms, the rule takes a fast first run for luck.
+    boolean keepsLevel =
+        SessionComparison.enough(baseline.runs())
+            || GateReplay.hasForks(run)
+            || !baseline.accepted().isEmpty()
+            || change(baseline, run) != null;
+    String advice =
+        keepsLevel
+            ? "which keeps its level unless you accept this one: " + acceptance(run)
+            : "whose first run may have been lucky; to insist on its level: "
+                + acceptance(baseline.runs().getFirst())
+                + " --benchmark all";
+    return compared(baseline, run, margins).judged().stream()
         .filter(it -> it.exceedsMargin() && it.verdict() != ChangeKind.SAME)
         .findFirst()
         .map(effect ->
-            "%s is worse than the baseline (%s %s), which keeps its level unless you accept this one: %s"
+            "%s is worse than the baseline (%s %s), %s"
                 .formatted(
                     effect.point().variant(),
                     effect.metric(),
                     Quantities.change(effect.effectPercent()),
-                    acceptance(run)));
+                    advice));
   }
 
   private static String change(Baseline baseline, StoredRun run) {

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
@@ -26,7 +26,6 @@ import org.ackmark.results.PointName;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
-import org.ackmark.results.compare.Acceptance;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.files.DurableFile;
@@ -56,9 +55,9 @@ public final class BaselineStore {
   private static final int MAX_ID_LENGTH = 100;
 
   final Path root;
-  private final Map<Path, StoredRun> alreadyRead = new HashMap<>();
-  private final Map<Point, Point> points = new HashMap<>();
-  private final Map<Parameters, Parameters> knobs = new HashMap<>();
+  private final Map<Path, StoredRun> alreadyRead = new ConcurrentHashMap<>();
+  private final Map<Point, Point> points = new ConcurrentHashMap<>();
+  private final Map<Parameters, Parameters> knobs = new ConcurrentHashMap<>();
 
   /** Uses the given directory, which need not exist yet. */
   public BaselineStore(Path root) {
@@ -155,6 +154,17 @@ public final class BaselineStore {
     return all;
   }
 
+  /** Returns whether the directory holds baselines, and not runs. */
+  public boolean exists() {
+    return setups().stream()
+        .filter(SETUP.asMatchPredicate())
+        .map(root::resolve)
+        .filter(setup -> !Files.exists(setup.resolve(RunDirectory.RUN)))
+        .flatMap(setup -> folders(setup).stream())
+        .flatMap(name -> folders(name).stream())
+        .anyMatch(run -> Files.exists(run.resolve(RunDirectory.RUN)));
+  }
+
   private List<Baseline> named(String name) {
     return setups().stream().flatMap(setup -> versions(setup, name).stream()).toList();
   }
@@ -191,14 +201,9 @@ public final class BaselineStore {
         follows(own).flatMap(other -> read(other, name, method, own.getFirst().run().startedAt()));
     List<StoredRun> runs = new ArrayList<>(before.map(Baseline::runs).orElse(List.of()));
     runs.addAll(own);
-    List<Acceptance> accepted =
-        IntStream.range(0, runs.size())
-            .boxed()
-            .flatMap(i ->
-                AcceptedFile.read(runs.get(i).path()).map(it -> new Acceptance(i, it)).stream())
-            .toList();
+
     String[] hashes = setup.split("_", 2);
-    return Optional.of(new Baseline(name, hashes[0], hashes[1], runs, accepted));
+    return Optional.of(new Baseline(name, hashes[0], hashes[1], runs, AcceptedFile.of(runs)));
   }
 
   private static Optional<String> follows(List<StoredRun> runs) {
@@ -224,16 +229,14 @@ public final class BaselineStore {
 
   /** Returns the runs in a baseline's folder, oldest first, and each only once. */
   private List<StoredRun> stored(String setup, String name) {
-    List<StoredRun> runs = new ArrayList<>();
+    List<StoredRun> runs =
+        folders(root.resolve(setup).resolve(name)).parallelStream()
+            .filter(
+                it -> Files.exists(it.resolve(RunDirectory.RUN)) && !StoredRun.ofCrashesOnly(it))
+            .map(it -> alreadyRead.computeIfAbsent(it, this::used))
+            .collect(Collectors.toCollection(ArrayList::new));
     Set<Object> seen = new HashSet<>();
-    for (Path folder : folders(root.resolve(setup).resolve(name))) {
-      if (Files.exists(folder.resolve(RunDirectory.RUN)) && !StoredRun.ofCrashesOnly(folder)) {
-        StoredRun run = alreadyRead.computeIfAbsent(folder, this::used);
-        if (seen.add(Baseline.identity(run))) {
-          runs.add(run);
-        }
-      }
-    }
+    runs.removeIf(run -> !seen.add(Baseline.identity(run)));
     runs.sort(
         Comparator.comparing((StoredRun run) -> run.run().startedAt())
             .thenComparingLong(run -> run.path().resolve(ORDER).toFile().length()));
@@ -260,8 +263,11 @@ public final class BaselineStore {
   private StoredRun compact(StoredRun run) {
     List<Observation> shared =
         run.observations().stream()
-            .map(o -> o.withPoint(points.computeIfAbsent(o.point(), it -> it)))
-            .map(o -> o.withKnobs(knobs.computeIfAbsent(o.knobs(), it -> it)))
+            .map(o ->
+                o.with()
+                    .point(points.computeIfAbsent(o.point(), it -> it))
+                    .knobs(knobs.computeIfAbsent(o.knobs(), it -> it))
+                    .build())
             .toList();
     return new StoredRun(run.path(), run.run(), run.environment(), shared, run.torn());
   }

@@ -16,6 +16,7 @@ import org.ackmark.results.crash.CoverageText;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Phrases;
@@ -33,12 +34,14 @@ import org.ackmark.results.verdict.Verdict;
  * @param before the points of the base
  * @param requested the crash tests of the candidate's code that the user has supplied
  * @param known further crash tests of that code; they can fail a log, but need not be conclusive
+ * @param failures the failing states of all these tests
  */
 public record GuaranteeCheck(
     List<Observation> observations,
     List<Point> before,
     List<CrashRow> requested,
-    List<CrashRow> known) {
+    List<CrashRow> known,
+    List<FailingState> failures) {
 
   private enum Needed implements Evidence {
     CONCLUSIVE_CRASH_TESTS,
@@ -50,6 +53,7 @@ public record GuaranteeCheck(
     before = List.copyOf(before);
     requested = List.copyOf(requested);
     known = List.copyOf(known);
+    failures = List.copyOf(failures);
   }
 
   /** Returns the verdict; empty if no guarantee was tested, and none needs a test. */
@@ -118,7 +122,33 @@ public record GuaranteeCheck(
     return tests()
         .filter(row -> row.fails() && row.log().variant().equals(log))
         .findFirst()
-        .map(CrashRow::violation);
+        .map(row -> row.violation() + example(row));
+  }
+
+  /** Names the error, its group for the file of known flaws, and how to see it again. */
+  private String example(CrashRow row) {
+    List<FailingState> states =
+        failures.stream()
+            .filter(it -> it.fails() && it.variant().equals(row.log().variant()))
+            .sorted(Comparator.comparing(it -> !it.of(row)))
+            .toList();
+    List<String> groups =
+        states.stream()
+            .flatMap(it -> Stream.ofNullable(it.group()))
+            .map(FailingState.Group::name)
+            .distinct()
+            .toList();
+    return states.isEmpty()
+        ? ""
+        : "; "
+            + Phrases.joined(
+                "; ",
+                "for example: " + states.getFirst().found(),
+                groups.isEmpty()
+                    ? ""
+                    : (groups.size() == 1 ? "failure group: " : "failure groups: ")
+                        + String.join(", ", groups),
+                "to replay it: " + states.getFirst().replay());
   }
 
   private Optional<String> weakened(String log, List<Observation> own) {

@@ -2,76 +2,102 @@ package org.ackmark.results.compare;
 
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.ackmark.results.Run;
 import org.ackmark.results.files.StoredRun;
-import org.ackmark.results.stats.Nights;
+import org.ackmark.results.stats.BenchmarkTrack;
+import org.ackmark.results.stats.Standing;
 
-/**
- * One benchmark's values in a series of runs, and the sentences that name those runs. Immutable.
- *
- * @param runs those that have a value, oldest first; the last one is the candidate
- * @param costs their values, as {@link Nights} defines them
- */
-@SuppressWarnings("ArrayRecordComponent") // never changed or compared
-record BenchmarkSeries(List<StoredRun> runs, double[] costs, Nights nights) {
+/** One benchmark in a series of runs, and the sentences that name those runs. Not thread-safe. */
+final class BenchmarkSeries {
   /** No first run is faster than the next ones by this factor through luck. */
   private static final double MAX_LUCK = 2;
 
   private static final int YOUNG_RUNS = 10;
 
+  final BenchmarkTrack track;
+  final double margin;
+  final boolean blind;
+  private final List<StoredRun> series;
+  private final double[] costs;
+  private final int[] measured;
+  private final List<Acceptance> accepted;
+  private final Standing[] standings;
+
   /**
-   * Returns empty if too few runs have a value.
+   * Creates it before its first run is added.
    *
-   * @param all the cost in each run of the series; NaN if it has none
+   * @param costs the cost in each run of the series; NaN if it has none
+   * @param accepted those that cover this benchmark
    */
-  static Optional<BenchmarkSeries> of(
-      List<StoredRun> series, double[] all, List<Acceptance> accepted, Margin margin) {
-    int[] measured = IntStream.range(0, all.length).filter(it -> !Double.isNaN(all[it])).toArray();
-    if (measured.length <= SessionComparison.MIN_RUNS || Double.isNaN(all[all.length - 1])) {
-      return Optional.empty();
+  BenchmarkSeries(
+      List<StoredRun> series, double[] costs, List<Acceptance> accepted, Margin margin) {
+    this.series = series;
+    this.costs = costs.clone();
+    this.measured = IntStream.range(0, costs.length).filter(this::has).toArray();
+    this.accepted = new ArrayList<>(accepted);
+    this.margin = margin.log();
+    this.blind = margin.blind();
+    this.track = new BenchmarkTrack(margin.log());
+    this.standings = new Standing[costs.length];
+    if (measured.length > 2 && firstRunWasNoLuck()) {
+      track.trustFirstRun();
     }
-    List<StoredRun> runs = IntStream.of(measured).mapToObj(series::get).toList();
-    double[] costs = IntStream.of(measured).mapToDouble(it -> all[it]).toArray();
-    NavigableSet<Integer> restarts = new TreeSet<>();
-    if (firstLoss(costs) > Math.log(MAX_LUCK)
-        || (firstLoss(costs) > margin.log()
-            && !SetupChange.between(runs.get(0), runs.get(1)).isEmpty())) {
-      restarts.add(0);
-    }
-    int run = 0;
-    for (Acceptance each : accepted) {
-      run = (int) IntStream.of(measured).filter(it -> it < each.run()).count();
-      restarts.add(each.benchmarks().isEmpty() ? run : Nights.beginning(costs, run, margin.log()));
-    }
-    return run >= costs.length - 1
-        ? Optional.empty()
-        : Optional.of(
-            new BenchmarkSeries(
-                runs, costs, new Nights(costs, List.copyOf(restarts), margin.log())));
   }
 
-  private static double firstLoss(double[] costs) {
-    return Math.min(costs[1], costs[2]) - costs[0];
+  private boolean firstRunWasNoLuck() {
+    double loss = Math.min(costs[measured[1]], costs[measured[2]]) - costs[measured[0]];
+    return loss > Math.log(MAX_LUCK)
+        || (loss > margin
+            && !SetupChange.between(series.get(measured[0]), series.get(measured[1])).isEmpty());
   }
 
+  boolean has(int run) {
+    return !Double.isNaN(costs[run]);
+  }
+
+  void add(int run) {
+    track.add(run, costs[run]);
+  }
+
+  /** Ends a run that was judged. An accepted run without a value hands that on to the next one. */
+  void end(int run) {
+    boolean inherits = false;
+    while (!accepted.isEmpty() && accepted.getFirst().run() <= run) {
+      Acceptance next = accepted.removeFirst();
+      inherits = next.run() < run;
+      track.accept(next.benchmarks().isEmpty());
+    }
+    standings[run] = inherits ? null : track.standing().orElse(null);
+  }
+
+  /** Returns what the gate says of a run; empty if it has no value, or too few runs precede it. */
+  Optional<Standing> standing(int run) {
+    return Optional.ofNullable(standings[run]);
+  }
+
+  /** Returns the reference of the last run. */
   List<StoredRun> reference() {
-    return runs.subList(nights.reference().from(), nights.reference().to());
+    return track.referenceRuns().stream().map(series::get).toList();
   }
 
   /** Returns the rise of the cost in one run; an age of 1 is the last. */
   double step(int age) {
-    return costs[costs.length - age] - costs[costs.length - age - 1];
+    int index = measured.length - age;
+    return index < 1 ? 0 : costs[measured[index]] - costs[measured[index - 1]];
+  }
+
+  String dayOf(int age) {
+    return day(series.get(measured[measured.length - age]).run());
   }
 
   /** Says where a loss began. */
-  String firstBadRun(int badRuns) {
-    Run good = runs.get(runs.size() - badRuns - 1).run();
-    Run bad = runs.get(runs.size() - badRuns).run();
+  String firstBadRun(Standing standing) {
+    Run good = series.get(standing.lastGood()).run();
+    Run bad = series.get(standing.firstBad()).run();
     String commits =
         good.measuredGit() == null || bad.measuredGit() == null
             ? ""
@@ -89,12 +115,13 @@ record BenchmarkSeries(List<StoredRun> runs, double[] costs, Nights nights) {
   /**
    * A loss in the second run looks like luck in the first, so a young series says what it assumes.
    */
-  String luck(double limit) {
+  String luck(Standing standing) {
     boolean outvoted =
-        nights.reference().from() == 0 && nights.reference().level() - costs[0] > limit;
-    return outvoted && runs.size() <= YOUNG_RUNS
+        track.referenceRuns().contains(measured[0])
+            && standing.level() - costs[measured[0]] > standing.limit();
+    return outvoted && measured.length <= YOUNG_RUNS
         ? "the first run, %s, was better and counts as luck; if it was not, accept it for this benchmark"
-            .formatted(name(runs.getFirst().run()))
+            .formatted(name(series.get(measured[0]).run()))
         : null;
   }
 

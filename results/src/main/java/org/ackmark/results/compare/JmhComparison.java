@@ -24,6 +24,9 @@ import org.ackmark.results.summary.Groups;
  * forks are judged by {@link ForkNoise}. Pure.
  */
 public final class JmhComparison {
+  /** Begins the note that advises more forks. */
+  public static final String MORE_FORKS = "for a finer verdict, run JMH with -f ";
+
   /** With two forks on each side, the interval would rest on two degrees of freedom. */
   private static final int MIN_FORKS = 3;
 
@@ -182,7 +185,7 @@ public final class JmhComparison {
     int most = Math.max(MAX_ADVISED_FORKS, open.getFirst().samples());
     String raw = base.hasRawData() && candidate.hasRawData() ? "" : " -rf json (with raw data)";
     String options = forks > most ? most + raw + " and longer iterations (-w, -r)" : forks + raw;
-    notes.add("for a finer verdict, run JMH with -f " + options + " on both sides");
+    notes.add(MORE_FORKS + options + " on both sides");
     return notes;
   }
 

@@ -22,32 +22,45 @@ import org.ackmark.results.summary.Groups;
  */
 final class RunValues {
   private final List<Map<Point, List<Observation>>> runs;
-  private final Coverage coverage;
+  private final String side;
+  private final List<StoredRun> stored;
+  private Coverage coverage; // null until it is needed
 
   RunValues(String side, List<StoredRun> runs) {
     this.runs =
-        runs.stream()
+        runs.parallelStream()
             .map(run ->
                 run.observations().stream()
                     .filter(o -> o.comparable() && counts(run, o.arm()))
                     .collect(Collectors.groupingBy(Observation::point)))
             .toList();
+    this.side = side;
+    this.stored = runs;
+  }
+
+  /** Returns the points that have a valid measurement. */
+  List<Point> points() {
+    return runs.stream().flatMap(run -> run.keySet().stream()).distinct().toList();
+  }
+
+  private static Coverage coverage(String side, List<StoredRun> runs) {
     List<List<Observation>> blocks = runs.stream().flatMap(run -> blocks(run).stream()).toList();
-    this.coverage =
-        new Coverage(
-            side,
-            blocks,
-            runs.stream()
-                .filter(
-                    run -> !GateQuestion.of(run.run()).isSequential()) // it omits what is decided
-                .flatMap(run -> blocks(run).stream())
-                .filter(block ->
-                    block.stream().noneMatch(o -> o.status() == Status.DISTURBED && !o.cold()))
-                .toList(),
-            Objects::nonNull);
+    return new Coverage(
+        side,
+        blocks,
+        runs.stream()
+            .filter(run -> !GateQuestion.of(run.run()).isSequential()) // it omits what is decided
+            .flatMap(run -> blocks(run).stream())
+            .filter(
+                block -> block.stream().noneMatch(o -> o.status() == Status.DISTURBED && !o.cold()))
+            .toList(),
+        Objects::nonNull);
   }
 
   Coverage coverage() {
+    if (coverage == null) {
+      coverage = coverage(side, stored);
+    }
     return coverage;
   }
 
@@ -64,6 +77,12 @@ final class RunValues {
         .toArray();
   }
 
+  /** Returns {@link #byRun(Point, Metric)} for many points at once. */
+  Map<Point, double[]> byRun(Map<Point, Metric> metrics) {
+    return metrics.keySet().parallelStream()
+        .collect(Collectors.toMap(it -> it, it -> byRun(it, metrics.get(it))));
+  }
+
   int validBlocks(Point point) {
     return runs.stream().mapToInt(run -> run.getOrDefault(point, List.of()).size()).sum();
   }
@@ -77,7 +96,7 @@ final class RunValues {
 
   private static double[] values(Map<Point, List<Observation>> run, Point point, Metric metric) {
     return run.getOrDefault(point, List.of()).stream()
-        .flatMapToDouble(observation -> metric.of(observation).stream())
+        .mapToDouble(observation -> metric.of(observation).orElse(0))
         .filter(value -> value > 0)
         .map(Math::log)
         .toArray();

@@ -4,11 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.results.Metric;
@@ -17,13 +15,13 @@ import org.ackmark.results.Point;
 import org.ackmark.results.compare.SessionComparison.Estimate;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.stats.NightlyNoise;
-import org.ackmark.results.stats.NightlyRule;
-import org.ackmark.results.stats.NightlyRule.Judgement;
 import org.ackmark.results.stats.Nights;
+import org.ackmark.results.stats.Standing;
+import org.ackmark.results.stats.Standing.State;
 
 /**
- * Judges a run by a series of earlier runs with the {@link NightlyRule}, also across a change of
- * machine or profile. Pure: nothing is remembered but the runs, so any margin can be applied later.
+ * Judges a run by a series of earlier runs with a {@link GateReplay}, also across a change of
+ * machine or profile. Pure.
  */
 public final class SeriesComparison {
   private final List<StoredRun> series;
@@ -31,8 +29,7 @@ public final class SeriesComparison {
   private final StoredRun candidate;
   private final RunValues values;
   private final RunValues candidateValues;
-  private final Map<Point, BenchmarkSeries> benchmarks = new LinkedHashMap<>();
-  private final NightlyRule rule;
+  private final Map<Point, BenchmarkSeries> benchmarks;
   private final List<StoredRun> base;
   private final SessionComparison sessions;
   private final Family family = new Family(Design.SESSIONS);
@@ -48,20 +45,28 @@ public final class SeriesComparison {
             .toList();
     List<StoredRun> all = Stream.concat(series.stream(), Stream.of(candidate)).toList();
     this.values = new RunValues("the base", all);
-    for (Point point : candidateValues.coverage().points()) {
-      Metric metric = primary(point);
-      double[] costs =
-          DoubleStream.of(values.byRun(point, metric)).map(it -> worse(metric) * it).toArray();
-      BenchmarkSeries.of(all, costs, acceptances(point), margins.of(point, metric))
-          .ifPresent(it -> benchmarks.put(point, it));
-    }
-    this.rule = new NightlyRule(benchmarks.values().stream().map(BenchmarkSeries::nights).toList());
+    this.benchmarks =
+        new GateReplay(
+                Stream.concat(stored.stream(), Stream.of(candidate)).toList(),
+                accepted,
+                margins,
+                this::primary)
+            .judgedLast();
     Set<StoredRun> chosen = Collections.newSetFromMap(new IdentityHashMap<>());
     benchmarks.values().forEach(it -> chosen.addAll(it.reference()));
     boolean judgesAll = benchmarks.size() == values.coverage().points().size();
     this.base =
-        judgesAll && !chosen.isEmpty() ? series.stream().filter(chosen::contains).toList() : series;
-    this.sessions = new SessionComparison(base, List.of(candidate), margins);
+        judgesAll && !chosen.isEmpty()
+            ? IntStream.range(0, series.size())
+                .filter(it -> chosen.contains(stored.get(it)))
+                .mapToObj(series::get)
+                .toList()
+            : series;
+    this.sessions =
+        new SessionComparison(
+            base,
+            List.of(candidate),
+            margins.forRounding(all.subList(Acceptance.firstRun(accepted), all.size())));
   }
 
   /**
@@ -77,11 +82,8 @@ public final class SeriesComparison {
       StoredRun candidate,
       Margins margins,
       String acceptance) {
-    int first = Acceptance.firstRun(accepted);
-    List<StoredRun> counted =
-        Stream.concat(series.stream().skip(first), Stream.of(candidate)).toList();
-    return new SeriesComparison(series, accepted, candidate, margins.forRounding(counted))
-        .compared(acceptance);
+
+    return new SeriesComparison(series, accepted, candidate, margins).compared(acceptance);
   }
 
   private Comparison compared(String acceptance) {
@@ -133,11 +135,16 @@ public final class SeriesComparison {
                   point, metric, since(first, point), candidateValues.sessions(point, metric)))
           .withVerdict(ChangeKind.INCONCLUSIVE);
     }
-    Judgement found = rule.judge(own.nights());
+    Standing found = own.standing(series.size()).orElseThrow();
     LogEffect e = estimate(point, own, found);
+    if (found.state() == State.ACCEPTED) {
+      return shown(e)
+          .withVerdict(ChangeKind.SAME)
+          .withNote("this run was accepted as the new reference");
+    }
     String doubt = doubt(e, found);
-    boolean fails = found.failingRuns() > 0;
-    ChangeKind passed = found.improved() ? ChangeKind.IMPROVED : ChangeKind.SAME;
+    boolean fails = found.state() == State.FAILED;
+    ChangeKind passed = found.state() == State.IMPROVED ? ChangeKind.IMPROVED : ChangeKind.SAME;
     return shown(e)
         .with()
         .pAdjusted(Math.min(1, e.p() * benchmarks.size()))
@@ -150,22 +157,23 @@ public final class SeriesComparison {
             fails
                 ? ChangeKind.REGRESSED
                 : e.gaps().allowed(doubt == null ? passed : ChangeKind.INCONCLUSIVE))
-        .note(
-            fails
-                ? e.gaps().with(own.firstBadRun(found.badRuns()))
-                : e.gaps().with(doubt, own.luck(found.limit())))
+        .note(fails ? e.gaps().with(own.firstBadRun(found)) : e.gaps().with(doubt, own.luck(found)))
         .build();
   }
 
   /** Returns why a benchmark that has not failed can't pass; null if it can. */
-  private static String doubt(LogEffect e, Judgement found) {
+  private static String doubt(LogEffect e, Standing found) {
     if (e.margin().blind()) {
       return e.margin().whyBlind();
     }
     if (found.noise().degrees() == 0) {
       return "its noise is not known yet: promote this run";
     }
-    if (found.suspect()) {
+    if (found.state() == State.RECOVERING) {
+      return "it was slow before, and this run may be lucky: promote it, and three good runs in a"
+          + " row will pass";
+    }
+    if (found.state() == State.SUSPECT) {
       return "worse than usual, but the next runs must confirm it: promote this one";
     }
     return e.margin().isGiven() && e.change(1) == ChangeKind.INCONCLUSIVE
@@ -175,11 +183,11 @@ public final class SeriesComparison {
   }
 
   /** A lasting loss is shown as the median of the runs that prove it. */
-  private LogEffect estimate(Point point, BenchmarkSeries own, Judgement found) {
+  private LogEffect estimate(Point point, BenchmarkSeries own, Standing found) {
     Metric metric = primary(point);
-    int runs = Math.max(1, found.failingRuns());
-    double level = worse(metric) * own.nights().reference().level();
-    double change = worse(metric) * own.nights().loss(runs, 0.5);
+    int runs = found.judgedRuns();
+    double level = GateReplay.sign(metric) * found.level();
+    double change = GateReplay.sign(metric) * found.loss();
     NightlyNoise noise = found.noise();
     double weight = Math.sqrt(1.0 / own.reference().size() + 1.0 / runs);
     return sessions.effect(
@@ -225,10 +233,6 @@ public final class SeriesComparison {
         .toArray();
   }
 
-  private List<Acceptance> acceptances(Point point) {
-    return accepted.stream().filter(it -> it.covers(point)).toList();
-  }
-
   /** A benchmark is not missing if a new profile no longer has it, or its removal was accepted. */
   private StoredRun withoutRemovedPoints(StoredRun run, int index) {
     Set<Point> kept = candidateValues.coverage().points();
@@ -247,11 +251,6 @@ public final class SeriesComparison {
 
   private Metric primary(Point point) {
     return candidate.run().primaryMetric(point);
-  }
-
-  /** Returns the sign of a change for the worse. */
-  private static int worse(Metric metric) {
-    return metric.higherIsBetter() ? -1 : 1;
   }
 
   private Effect shown(LogEffect log) {

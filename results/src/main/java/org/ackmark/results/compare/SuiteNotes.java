@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.stats.Nights;
 import org.ackmark.results.text.Phrases;
 
@@ -49,16 +48,16 @@ final class SuiteNotes {
       int back = age;
       for (int sign : new int[] {1, -1}) {
         List<BenchmarkSeries> moved =
-            suite.stream().filter(it -> sign * it.step(back) > it.nights().margin).toList();
+            suite.stream().filter(it -> sign * it.step(back) > it.margin).toList();
         if (moved.size() >= MIN_MOVED && 2 * moved.size() > suite.size()) {
-          List<StoredRun> runs = moved.getFirst().runs();
+
           return Optional.of(
               "%s of %s benchmarks became %s together on %s: look for one cause, such as the machine or the JDK"
                   .formatted(
                       moved.size(),
                       suite.size(),
                       sign > 0 ? "slower" : "faster",
-                      BenchmarkSeries.day(runs.get(runs.size() - age).run())));
+                      moved.getFirst().dayOf(age)));
         }
       }
     }

@@ -1,6 +1,7 @@
 package org.ackmark.results.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.StringJoiner;
@@ -32,12 +33,11 @@ public final class ProfileHash {
   private ProfileHash() {}
 
   public static String of(JsonNode profile) {
-    JsonNode counted = profile.deepCopy();
+    // A new benchmark of JMH must not cut the others off from their past.
+    JsonNode counted =
+        JmhRun.isProfile(profile) ? JsonNodeFactory.instance.objectNode() : profile.deepCopy();
     if (counted instanceof ObjectNode fields) {
       fields.remove(NOT_COUNTED);
-      if (JmhRun.isProfile(profile)) {
-        fields.removeAll(); // a new benchmark must not cut the others off from their past
-      }
     }
     return Fingerprint.hash(canonical(counted));
   }

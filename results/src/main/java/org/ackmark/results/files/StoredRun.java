@@ -64,7 +64,20 @@ public record StoredRun(
     if (Files.isDirectory(path) || !isJmh(path)) {
       return isJmh(path) ? JmhFolder.read(path) : inDirectory(path);
     }
-    JmhRun jmh = JmhRun.read(path, Redactor.standard());
+    return of(path, JmhRun.read(path, Redactor.standard()));
+  }
+
+  /**
+   * Like {@link #inPlace}, for runs that are compared only with each other; see {@link
+   * JmhRun#skim}.
+   */
+  public static StoredRun skim(Path path) {
+    return Files.isRegularFile(path)
+        ? of(path, JmhRun.skim(path, Redactor.standard()))
+        : inPlace(path);
+  }
+
+  private static StoredRun of(Path path, JmhRun jmh) {
     return new StoredRun(path, jmh.run(), JmhRun.environment(jmh.run()), jmh.observations(), false);
   }
 

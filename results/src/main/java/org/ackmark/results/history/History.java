@@ -2,12 +2,15 @@ package org.ackmark.results.history;
 
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.stream.IntStream;
+import java.util.function.Function;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.ResultsException;
+import org.ackmark.results.compare.Margin;
+import org.ackmark.results.compare.Margins;
+import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.stats.ChangePoints;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
@@ -16,8 +19,7 @@ import org.ackmark.results.verdict.Verdict;
 /**
  * The performance history of a directory of benchmark runs, as time series. Immutable.
  *
- * @param series one time series per machine, measurement method, profile and benchmark, in order of
- *     first appearance
+ * @param series one time series per benchmark of each baseline, in order of first appearance
  * @param leftOut the runs and benchmarks that were excluded
  */
 public record History(List<Series> series, List<LeftOut> leftOut) {
@@ -29,25 +31,35 @@ public record History(List<Series> series, List<LeftOut> leftOut) {
   }
 
   /**
-   * Reads a directory of runs. Unusable data is left out with a reason: a run that was interrupted
-   * or cannot be read, the arms of a comparison, a point without the metric.
+   * Reads a directory of runs or of baselines. Unusable data is left out with a reason: a run that
+   * was interrupted or cannot be read, the arms of a comparison, a point without the metric.
    *
    * @param metric the metric; null for the one that the profile declares for each variant
+   * @param margins gives the gate's margins for the series that ends with a run
    * @throws ResultsException if there is no such directory, or no run in it
    */
+  public static History read(Path folder, Metric metric, Function<StoredRun, Margins> margins) {
+    return HistoryReader.read(folder, metric, margins);
+  }
+
+  /** Reads a history with the default margin. */
   public static History read(Path folder, Metric metric) {
-    return HistoryReader.read(folder, metric);
+    return read(folder, metric, _ -> Margins.all(Margin.DEFAULT));
+  }
+
+  /** Returns the series that have an open regression, the largest first. */
+  public List<Series> regressions() {
+    return series.stream()
+        .filter(it -> it.openSince() != null)
+        .sorted(Comparator.comparingDouble(it -> -Math.abs(Math.log1p(it.openPercent() / 100))))
+        .toList();
   }
 
   /** Returns a copy with the change points above a relative size: 0.05 is 5 %, 0 is any. */
   public History searched(double minMagnitude) {
     // Each value of each series is a chance of a false change (Bonferroni).
     double maxPValue = Math.min(ChangePoints.MAX_P_VALUE, FALSE_CHANGES / values());
-    List<NavigableSet<Integer>> gated = GatedLosses.of(series);
-    return with(
-        IntStream.range(0, series.size())
-            .mapToObj(i -> series.get(i).searched(maxPValue, minMagnitude, gated.get(i)))
-            .toList());
+    return with(series.parallelStream().map(it -> it.searched(maxPValue, minMagnitude)).toList());
   }
 
   int values() {

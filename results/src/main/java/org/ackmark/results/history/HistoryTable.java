@@ -6,12 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.ThreadKind;
 import org.ackmark.results.jmh.JmhRun;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Phrases;
@@ -66,39 +63,19 @@ public final class HistoryTable {
               + " change";
       text.paragraph("note: " + JmhRun.CAVEAT + dates);
     }
+    history
+        .regressions()
+        .forEach(it ->
+            text.warning("open regression: " + it.title() + ": " + it.regression().orElseThrow()));
     Verdict verdict = history.judged();
     return text.strong(verdict.passed() ? verdict.sentence() : "not judged: too few runs");
   }
 
   private void addHead(Series series) {
-    Point point = series.point();
-    if (point.jmhMode().isPresent()) {
-      text.heading(point.withJmhPackage().title());
-      return;
+    text.heading(series.title());
+    if (!series.origin().isEmpty()) {
+      text.faint(series.origin());
     }
-    String title =
-        Phrases.joined(
-            " · ",
-            point.variant(),
-            point.benchmark(),
-            writers(point),
-            point.recordBytes() == 0 ? "" : Quantities.size(point.recordBytes()),
-            new Work(point.benchmark(), 0, point.params()).settings(),
-            point.guarantee().label());
-    String where =
-        "profile %s (%s), machine %s, method %s"
-            .formatted(
-                series.profileName(),
-                series.profileHash(),
-                series.fingerprint(),
-                series.methodVersion());
-    text.heading(title).faint(where);
-  }
-
-  private static String writers(Point point) {
-    return point.threadKind() == ThreadKind.PLATFORM
-        ? Quantities.count(point.writers(), "writer")
-        : point.writersLabel();
   }
 
   private void addRows(Series series, List<Session> rows) {
@@ -145,6 +122,12 @@ public final class HistoryTable {
     session.annotations().forEach(note -> notes.add(dated(note)));
     if (session.note() != null) {
       notes.add(session.doubtful() ? "excluded: " + session.note() : session.note());
+    }
+    if (session.setupChange() != null && !session.setupChange().equals(session.note())) {
+      notes.add(session.setupChange());
+    }
+    if (session.accepted() != null || session.failed()) {
+      notes.addFirst(session.failed() ? "failed" : "accepted");
     }
     return String.join("; ", notes);
   }

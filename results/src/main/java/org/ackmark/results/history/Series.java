@@ -6,20 +6,30 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.baseline.BaselineGate;
 import org.ackmark.results.stats.ChangePoint;
 import org.ackmark.results.stats.ChangePoints;
+import org.ackmark.results.stats.Nights;
+import org.ackmark.results.summary.Work;
+import org.ackmark.results.text.Phrases;
 
 /**
- * A time series that tracks one benchmark metric from run to run. All runs in the series have the
- * same machine, measurement method and profile. Immutable.
+ * A time series that tracks one benchmark metric from run to run. Like a baseline, it continues
+ * across a change of machine or profile, and has the hashes of its latest run. Immutable.
  *
  * @param profileName the name of the profile in the latest run
  * @param sessions the runs, oldest first
  * @param changes the change points, oldest first; empty if there are too few runs
  * @param annotations the annotations dated after the last run
+ * @param baseline the name of the stored baseline; absent for a directory of runs. Since 1.8
+ * @param openSince the first bad run of a regression that is neither fixed nor accepted; otherwise
+ *     absent. Since 1.8
  */
 @RecordBuilder
 public record Series(
@@ -32,7 +42,9 @@ public record Series(
     boolean higherIsBetter,
     List<Session> sessions,
     List<Change> changes,
-    List<Annotation> annotations)
+    List<Annotation> annotations,
+    String baseline,
+    String openSince)
     implements SeriesBuilder.With {
   /**
    * The minimum number of runs for change detection. With three before and three after, Student's t
@@ -56,8 +68,78 @@ public record Series(
     Set<String> runs = new HashSet<>(List.of(sessions.getFirst().run(), sessions.getLast().run()));
     changes.forEach(change -> runs.addAll(List.of(change.runBefore(), change.runAfter())));
     return sessions.stream()
-        .filter(it -> runs.contains(it.run()) || !it.annotations().isEmpty())
+        .filter(
+            it -> runs.contains(it.run()) || !it.annotations().isEmpty() || it.accepted() != null)
         .toList();
+  }
+
+  /** Returns its name, which tells it from the other benchmarks of its runs. */
+  public String title() {
+    if (point.jmhMode().isPresent()) {
+      return point.withJmhPackage().title();
+    }
+    return Phrases.joined(
+        " · ",
+        point.variant(),
+        point.benchmark(),
+        point.threadKind() == ThreadKind.PLATFORM
+            ? Quantities.count(point.writers(), "writer")
+            : point.writersLabel(),
+        point.recordBytes() == 0 ? "" : Quantities.size(point.recordBytes()),
+        new Work(point.benchmark(), 0, point.params()).settings(),
+        point.guarantee().label());
+  }
+
+  /** Returns which runs it has; empty if there is nothing to say. */
+  public String origin() {
+    return Phrases.joined(
+        ", ",
+        baseline == null || baseline.equals(BaselineGate.MAIN) ? "" : "baseline " + baseline,
+        point.jmhMode().isPresent()
+            ? ""
+            : "profile %s (%s), machine %s, method %s"
+                .formatted(profileName, profileHash, fingerprint, methodVersion));
+  }
+
+  /**
+   * Returns the change of the last failed run from its reference, in percent; 0 without an open
+   * regression.
+   */
+  public double openPercent() {
+    return sessions.reversed().stream()
+        .filter(it -> openSince != null && it.failed())
+        .mapToDouble(it -> 100 * (it.value() / it.gate().reference() - 1))
+        .findFirst()
+        .orElse(0);
+  }
+
+  /** Describes its open regression; empty if it has none. */
+  public Optional<String> regression() {
+    return sessions.stream()
+        .filter(it -> it.run().equals(openSince))
+        .findFirst()
+        .map(bad ->
+            Phrases.joined(
+                "; ",
+                openPercent() == 0 ? "" : Quantities.change(openPercent()),
+                "the first bad run is "
+                    + bad.run()
+                    + (bad.run().contains(bad.day()) ? "" : " of " + bad.day())
+                    + (bad.commit() == null ? "" : " (commit %.8s)".formatted(bad.commit())),
+                sessions.getLast().failed() ? "" : "it may be recovering"));
+  }
+
+  /** Returns the valid runs with which a regression began that lasted, or has not ended yet. */
+  private NavigableSet<Integer> firstBadRuns(List<Session> valid) {
+    List<String> names = valid.stream().map(Session::run).toList();
+    NavigableSet<Integer> found = new TreeSet<>();
+    for (int i = 0; i < valid.size(); i++) {
+      int first = valid.get(i).failed() ? names.indexOf(valid.get(i).gate().firstBadRun()) : -1;
+      if (first > 0 && (i - first + 1 >= Nights.LASTING || i == valid.size() - 1)) {
+        found.add(first);
+      }
+    }
+    return found;
   }
 
   public boolean enough() {
@@ -65,15 +147,15 @@ public record Series(
   }
 
   /**
-   * Returns a copy with the change points above a relative size: 0.05 is 5 %.
-   *
-   * @param gated where the gate's losses began; each replaces a loss that is found next to it
+   * Returns a copy with the change points above a relative size: 0.05 is 5 %. The gate's first bad
+   * run replaces a loss that is found next to it
    */
-  Series searched(double maxPValue, double minMagnitude, NavigableSet<Integer> gated) {
+  Series searched(double maxPValue, double minMagnitude) {
     if (!enough()) {
       return this;
     }
     List<Session> valid = validSessions();
+    NavigableSet<Integer> gated = firstBadRuns(valid);
     double[] values = valid.stream().mapToDouble(Session::value).toArray();
     List<ChangePoint> found = ChangePoints.of(values, ChangePoints.WINDOW, maxPValue, minMagnitude);
     NavigableSet<Integer> indexes = new TreeSet<>(gated);
@@ -99,7 +181,7 @@ public record Series(
       List<Annotation> notes =
           left.stream().filter(note -> !note.at().isAfter(session.startedAt())).toList();
       left.removeAll(notes);
-      annotated.add(session.annotated(notes));
+      annotated.add(session.withAnnotations(notes));
     }
     return withSessions(annotated).withAnnotations(left);
   }

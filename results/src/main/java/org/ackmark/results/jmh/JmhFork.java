@@ -58,9 +58,11 @@ record JmhFork(Metric metric, double value, long durationNs, String failure) {
 
   /** If a benchmark throws, JMH keeps what it has measured until then, and exits with 0. */
   private static String cutShort(JsonNode found, JsonNode declared, String what) {
-    String kept = "JMH recorded only %s of %s %s".formatted(found.size(), declared, what);
     boolean whole = found.isEmpty() || found.size() >= declared.asInt();
-    return whole ? null : kept + "; with -foe true it stops at the cause";
+    return whole
+        ? null
+        : "JMH recorded only %s of %s %s; with -foe true it stops at the cause"
+            .formatted(found.size(), declared, what);
   }
 
   /** Replaces the samples of each iteration by the mean of its fork, to save their memory. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -57,6 +58,20 @@ public record JmhRun(Run run, List<Observation> observations) {
   private static final String UNKNOWN = "unknown";
   private static final int METHOD_VERSION = 1;
   private static final int ID_DIGITS = 6;
+
+  /** The fields from which the settings are made. Most results of a file have the same. */
+  private static final List<String> SETTINGS =
+      List.of(
+          "jmhVersion",
+          "jdkVersion",
+          "vmName",
+          "vmVersion",
+          "warmupTime",
+          "warmupIterations",
+          "measurementTime",
+          "measurementIterations",
+          "jvmArgs");
+
   private static final Pattern DATE =
       Pattern.compile(
           "(\\d{4}-\\d{2}-\\d{2})(?:[T_"
@@ -73,17 +88,39 @@ public record JmhRun(Run run, List<Observation> observations) {
    * @throws ResultsException if it can't be read, or holds anything but JMH results
    */
   public static JmhRun read(Path file, Redactor redactor) {
+    return read(file, redactor, List::toString);
+  }
+
+  /**
+   * Like {@link #read} in half the time, but its digest and id are not those that baselines know.
+   */
+  public static JmhRun skim(Path file, Redactor redactor) {
+    return read(
+        file,
+        redactor,
+        results ->
+            results.stream()
+                .map(it -> it.hashCode() + " " + it.at("/primaryMetric/score").asText())
+                .toList()
+                .toString());
+  }
+
+  private static JmhRun read(
+      Path file, Redactor redactor, Function<List<ObjectNode>, String> digested) {
     List<ObjectNode> results = results(file);
     Instant date = dateIn(file).orElse(Instant.ofEpochMilli(file.toFile().lastModified()));
     JmhPoints points = new JmhPoints(redactor);
     Map<Point, Integer> forks = new HashMap<>();
     Map<String, String> metrics = new LinkedHashMap<>();
-    Map<Parameters, Parameters> shared = new HashMap<>();
+    Map<List<JsonNode>, Parameters> shared = new HashMap<>();
     List<Observation> observations = new ArrayList<>();
     for (int i = 0; i < results.size(); i++) {
       try {
-        Parameters settings = shared.computeIfAbsent(settings(results.get(i), redactor), it -> it);
-        for (ObjectNode result : JmhPoints.withMethods(results.get(i))) {
+        ObjectNode whole = results.get(i);
+        Parameters settings =
+            shared.computeIfAbsent(
+                SETTINGS.stream().map(whole::path).toList(), _ -> settings(whole, redactor));
+        for (ObjectNode result : JmhPoints.withMethods(whole)) {
           Point point = points.of(result);
           for (JmhFork fork : JmhFork.of(result)) {
             int block = forks.merge(point, 1, Integer::sum) - 1;
@@ -102,7 +139,8 @@ public record JmhRun(Run run, List<Observation> observations) {
             file, 0, "[" + i + "] is not a JMH result: " + e.getMessage(), e);
       }
     }
-    return new JmhRun(run(file, profile(results, metrics), date), observations);
+    return new JmhRun(
+        run(file, profile(results, digested.apply(results), metrics), date), observations);
   }
 
   /**
@@ -194,10 +232,11 @@ public record JmhRun(Run run, List<Observation> observations) {
     return Parameters.of(settings);
   }
 
-  private static ObjectNode profile(List<ObjectNode> results, Map<String, String> metrics) {
+  private static ObjectNode profile(
+      List<ObjectNode> results, String digested, Map<String, String> metrics) {
     ObjectNode profile = JsonNodeFactory.instance.objectNode();
     ObjectNode file = profile.putObject(FILE);
-    file.put(DIGEST, Fingerprint.hash(results.toString()));
+    file.put(DIGEST, Fingerprint.hash(digested));
     file.put(RAW_DATA, results.stream().noneMatch(it -> JmhFork.rawData(it).isEmpty()));
     for (String field : List.of("jdkVersion", "vmName")) {
       file.put(field, results.getFirst().path(field).asText(UNKNOWN));

@@ -60,6 +60,7 @@ public final class JsonReader {
     ObjectReader one =
         Mapping.JSON.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     try (JsonParser parser = Mapping.JSON.createParser(Files.newInputStream(file))) {
+      parser.enable(JsonParser.Feature.USE_FAST_DOUBLE_PARSER);
       if (parser.nextToken() == null) {
         throw new ResultsException(file, "empty");
       }

@@ -31,9 +31,9 @@ final class CommonShift {
     if (runs < MIN_RUNS || whole.size() < MIN_BENCHMARKS) {
       return Map.of();
     }
-    List<double[]> offsets = whole.stream().map(it -> it.offsets(runs)).toList();
+    List<double[]> offsets = whole.parallelStream().map(it -> it.offsets(runs)).toList();
     double[] shifts = new double[runs];
-    Arrays.setAll(
+    Arrays.parallelSetAll(
         shifts,
         run -> Quartiles.of(offsets.stream().mapToDouble(it -> it[run]).toArray()).median());
     Nights common = new Nights(shifts, List.of(), whole.getFirst().margin);

@@ -1,10 +1,10 @@
 package org.ackmark.results.stats;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.DoubleStream;
 import org.ackmark.results.Quartiles;
 
 /**
@@ -40,13 +40,16 @@ public record NightlyNoise(double deviation, int degrees, double worst) {
    * @param ends the index at which each level ends, ascending
    */
   static NightlyNoise of(double[] costs, List<Integer> ends) {
-    DoubleStream.Builder found = DoubleStream.builder();
+    double[] found = new double[Collections.max(ends) - Math.max(0, ends.getLast() - MAX_RUNS)];
+    int count = 0;
     int degrees = 0;
     int from = Math.max(0, ends.getLast() - MAX_RUNS);
     for (int end : ends) {
       if (end - from > 1) {
         double level = Quartiles.midmean(Arrays.copyOfRange(costs, from, end));
-        Arrays.stream(costs, from, end).forEach(it -> found.add(it - level));
+        for (int i = from; i < end; i++) {
+          found[count++] = costs[i] - level;
+        }
         degrees += end - from - 1;
       }
       from = Math.max(from, end);
@@ -54,13 +57,19 @@ public record NightlyNoise(double deviation, int degrees, double worst) {
     if (degrees == 0) {
       return new NightlyNoise(0, 0, 0);
     }
-    double[] offsets = found.build().sorted().toArray();
-    double[] distances = Arrays.stream(offsets).map(Math::abs).sorted().toArray();
+    double[] offsets = Arrays.copyOf(found, count);
+    double[] distances = new double[count];
+    Arrays.setAll(distances, i -> Math.abs(offsets[i]));
+    Arrays.sort(offsets);
+    Arrays.sort(distances);
     // A fast run raises no alarm, so a second speed must be more frequent to count on that side.
     double usual =
         Math.max(Quartiles.quantile(offsets, USUAL), Quartiles.quantile(distances, 2.0 / 3));
-    double squares =
-        Arrays.stream(distances).map(it -> Math.pow(Math.min(it, MAX_OUTLIER * usual), 2)).sum();
+    double squares = 0;
+    for (double distance : distances) {
+      double capped = Math.min(distance, MAX_OUTLIER * usual);
+      squares += capped * capped;
+    }
     return new NightlyNoise(Math.sqrt(squares / degrees), degrees, offsets[offsets.length - 1]);
   }
 

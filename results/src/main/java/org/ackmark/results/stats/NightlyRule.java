@@ -79,7 +79,7 @@ public final class NightlyRule {
     this.hasOutliers = suite.stream().anyMatch(this::hasOutlier);
     agesOfLosses.addAll(
         suite.stream()
-            .filter(it -> alone(it).failingRuns > 0)
+            .filter(it -> it.loss() > it.margin && alone(it).failingRuns > 0)
             .map(it -> it.size - it.firstBad())
             .toList());
   }

@@ -70,7 +70,7 @@ public final class Nights {
   private Reference followed(Reference begun, int end, List<Integer> ends) {
     Reference now = begun;
     for (int run = now.to; run < end; run = Math.max(run + 1, now.to)) {
-      int better = betterRuns(now, run, end);
+      int better = costs[run] < now.level - margin ? betterRuns(now, run, end) : 0;
       if (better > 0) {
         ends.add(run);
         now = reference(run, run + better);
@@ -103,9 +103,12 @@ public final class Nights {
 
   /** Runs that scatter widely must be further off, or a few lucky ones would stay the reference. */
   private boolean beginsLoss(Reference now, int run) {
+    if (costs[run] <= now.level + margin) {
+      return false;
+    }
     double middle = quantile(run, run + LONG, 0.75) - quantile(run, run + LONG, 0.25);
     double scatter = Math.min(Math.min(2 * range(run, run + LASTING), 4 * middle), 3 * margin);
-    return Math.min(costs[run], quantile(run, run + LONG, 0.2)) > now.level + margin
+    return quantile(run, run + LONG, 0.2) > now.level + margin
         && quantile(run, run + LONG, 0.5) > now.level + scatter;
   }
 
@@ -145,7 +148,14 @@ public final class Nights {
   /** Returns how far each of so many latest runs lies from their usual cost. */
   double[] offsets(int runs) {
     double usual = reference(size - runs, size).level;
-    return Arrays.stream(costs, size - runs, size).map(it -> it - usual).toArray();
+    return minus(Arrays.copyOfRange(costs, size - runs, size), usual);
+  }
+
+  private static double[] minus(double[] copy, double level) {
+    for (int i = 0; i < copy.length; i++) {
+      copy[i] -= level;
+    }
+    return copy;
   }
 
   /** Returns how far the last run is above the level. */
@@ -160,9 +170,7 @@ public final class Nights {
 
   /** Returns the losses of the latest bad runs, ascending. */
   double[] badLosses() {
-    return Arrays.stream(sorted(Math.max(firstBad, size - LONG), size))
-        .map(it -> it - reference.level)
-        .toArray();
+    return minus(sorted(Math.max(firstBad, size - LONG), size), reference.level);
   }
 
   /**
@@ -185,7 +193,8 @@ public final class Nights {
   }
 
   private double range(int from, int to) {
-    return quantile(from, to, 1) - quantile(from, to, 0);
+    double[] part = sorted(from, to);
+    return part[part.length - 1] - part[0];
   }
 
   /** Returns the smallest change that is far beyond the margin: a third, if that is 10 %. */

@@ -66,6 +66,18 @@
     tip.style.top = (above < 4 ? at.bottom + 9 : above) + "px";
     tip.classList.add("shown");
   };
+  // "move" chooses the mark before or after the chosen one.
+  const onKeys = (svg, move) => {
+    svg.setAttribute("tabindex", "0");
+    svg.addEventListener("blur", hide);
+    svg.addEventListener("keydown", (event) => {
+      const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
+      if (event.key === "Escape") hide();
+      if (!step) return;
+      event.preventDefault();
+      move(step);
+    });
+  };
   for (const svg of document.querySelectorAll(".drawn svg")) {
     const marks = [...svg.querySelectorAll("[data-mark]")];
     if (marks.length === 0) continue;
@@ -76,15 +88,36 @@
       mark.addEventListener("pointerenter", () => choose(mark));
       mark.addEventListener("pointerleave", hide);
     }
-    svg.setAttribute("tabindex", "0");
-    svg.addEventListener("blur", hide);
-    svg.addEventListener("keydown", (event) => {
-      const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
-      if (event.key === "Escape") hide();
-      if (!step) return;
-      event.preventDefault();
+    onKeys(svg, (step) => {
       const from = marks.indexOf(chosen);
       choose(marks[from < 0 ? 0 : (from + step + marks.length) % marks.length]);
+    });
+  }
+  // A history has too many values for a mark each, so one cursor moves along its line.
+  for (const svg of document.querySelectorAll("[data-points] svg")) {
+    const cursor = svg.appendChild(document.createElementNS(svg.namespaceURI, "circle"));
+    const places = () => svg.querySelector(".values").getAttribute("d").slice(1).split("L").map((it) => it.split(" "));
+    let index = 0;
+    const show = () => {
+      const [cx, cy] = places()[index];
+      const [run, value] = svg.closest("figure").dataset.points.split("|")[index].split("=");
+      hide();
+      for (const attribute of Object.entries({ cx, cy, r: 5, class: "cursor" })) cursor.setAttribute(...attribute);
+      cursor.dataset.mark = value + " · " + document.getElementById("runs").children[run].textContent;
+      choose(cursor);
+    };
+    const point = (event) => {
+      const x = new DOMPoint(event.clientX, event.clientY).matrixTransform(svg.getScreenCTM().inverse()).x;
+      const distances = places().map(([cx]) => Math.abs(cx - x));
+      index = distances.indexOf(Math.min(...distances));
+      show();
+    };
+    svg.addEventListener("pointermove", point);
+    svg.addEventListener("click", point);
+    svg.addEventListener("pointerleave", hide);
+    onKeys(svg, (step) => {
+      index = (index + step + places().length) % places().length;
+      show();
     });
   }
   addEventListener("scroll", hide, { passive: true });

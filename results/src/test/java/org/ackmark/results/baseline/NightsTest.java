@@ -27,7 +27,9 @@ import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.history.Annotation;
 import org.ackmark.results.history.History;
+import org.ackmark.results.report.HistoryPage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -438,6 +440,41 @@ class NightsTest {
     assertEquals(
         List.of("group load at 200/s"),
         gate.toAccept(last, Margins.all(margin)).stream().map(Point::title).toList());
+  }
+
+  @Test
+  void shouldPassTheRunThatWasJustAccepted() {
+    steady();
+    assertEquals(Outcome.REGRESSED, job(0.5), said);
+    store.accept(last, "main");
+    assertEquals(Outcome.SAME, judged(last), said);
+    assertSaid("was accepted");
+  }
+
+  @Test
+  void shouldShowTheGatesRegressionInTheHistoryOfItsBaseline() {
+    steady();
+    night.kernel = "6.2";
+    String day = night.now().plus(Duration.ofDays(1)).toString().substring(0, 10);
+    for (int i = 0; i < 4; i++) {
+      assertEquals(Outcome.REGRESSED, job(0.5), said);
+      store.promote(last, "main");
+    }
+    assertSaid("the first bad run is out of " + day);
+    History history =
+        History.read(folder.resolve("baselines"), null)
+            .searched(0)
+            .annotated(List.of(new Annotation(day, "<b>&", null)));
+    String page = HistoryPage.render(history, "test");
+
+    assertEquals(1, history.series().size());
+    assertTrue(history.series().getFirst().regression().orElseThrow().endsWith(day));
+    assertTrue(
+        page.contains(">1 open regression in 1 benchmark<") && page.contains("from 6.1 to 6.2"));
+    assertTrue(page.contains("&lt;b&gt;&amp;") && !page.contains("<b>"));
+
+    store.accept(last, "main");
+    assertEquals(List.of(), History.read(folder.resolve("baselines"), null).regressions());
   }
 
   private void steady() {

@@ -62,7 +62,7 @@ class GuaranteeCheckTest {
   void shouldFailIfOnlyOneBlockLacksSyncs() {
     GuaranteeCheck check =
         new GuaranteeCheck(
-            List.of(SYNCED, counted(64, 0, 0), SYNCED), List.of(), List.of(), List.of());
+            List.of(SYNCED, counted(64, 0, 0), SYNCED), List.of(), List.of(), List.of(), List.of());
     assertInstanceOf(Verdict.Failed.class, check.verdict().orElseThrow());
   }
 
@@ -168,6 +168,7 @@ class GuaranteeCheckTest {
             List.of(journal(Guarantee.PROCESS_CRASH, 64).ok()),
             List.of(),
             List.of(kills),
+            List.of(),
             List.of());
     assertTrue(
         killed
@@ -245,7 +246,7 @@ class GuaranteeCheckTest {
     CrashRow old = covering(null);
     CrashRow lost = CrashRow.of(old.log(), CrashClass.POWER, "ext4", CrashSamples.lost(3, 1));
     String unasked =
-        new GuaranteeCheck(List.of(SYNCED), List.of(), List.of(), List.of(old))
+        new GuaranteeCheck(List.of(SYNCED), List.of(), List.of(), List.of(old), List.of())
             .verdict()
             .orElseThrow()
             .sentence();
@@ -287,7 +288,7 @@ class GuaranteeCheckTest {
 
   private static Optional<Verdict> check(Observation observation, CrashRow... supplied) {
     return new GuaranteeCheck(
-            List.of(observation), List.of(FASTER.point()), List.of(supplied), List.of())
+            List.of(observation), List.of(FASTER.point()), List.of(supplied), List.of(), List.of())
         .verdict();
   }
 

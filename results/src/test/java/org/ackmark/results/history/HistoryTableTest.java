@@ -106,7 +106,18 @@ class HistoryTableTest {
         double value =
             (benchmark == 17 && i >= 600 ? 90 : 100) * Math.exp(0.03 * random.nextGaussian());
         sessions.add(
-            new Session("run-" + i, Samples.START, null, value, 1, false, null, List.of()));
+            new Session(
+                "run-" + i,
+                Samples.START,
+                null,
+                value,
+                1,
+                false,
+                null,
+                List.of(),
+                null,
+                null,
+                null));
       }
       all.add(series(List.of()).withSessions(sessions));
     }
@@ -133,7 +144,10 @@ class HistoryTableTest {
               3,
               i == 6,
               i == 6 ? "disturbed" : null,
-              i == 3 ? List.of(KERNEL) : List.of()));
+              i == 3 ? List.of(KERNEL) : List.of(),
+              null,
+              null,
+              null));
     }
     Point point = Samples.group();
     return new Series(
@@ -146,7 +160,9 @@ class HistoryTableTest {
         true,
         sessions,
         changes,
-        List.of(new Annotation("2026-03-01", "moved", null)));
+        List.of(new Annotation("2026-03-01", "moved", null)),
+        null,
+        null);
   }
 
   private static Series with(Series series, List<Session> sessions, List<Annotation> annotations) {
@@ -160,6 +176,8 @@ class HistoryTableTest {
         series.higherIsBetter(),
         sessions,
         series.changes(),
-        annotations);
+        annotations,
+        null,
+        null);
   }
 }

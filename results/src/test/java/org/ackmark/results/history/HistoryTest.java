@@ -133,7 +133,7 @@ class HistoryTest {
   }
 
   @Test
-  void shouldKeepMachinesAndProfilesApartButNotNumbersOfBlocks() {
+  void shouldBranchForAnotherMachineOrProfileAsTheGateDoes() {
     List<Observation> observations = RunsOnDisk.observations(RunsOnDisk.GROUP, 40_000);
     Environment other = otherMachine();
     runs.write(0, observations, RunStatus.COMPLETE, RunsOnDisk.profile("commitsPerSecond", 3));
@@ -149,7 +149,7 @@ class HistoryTest {
     List<Integer> lengths =
         History.read(folder, null).series().stream().map(s -> s.sessions().size()).toList();
 
-    assertEquals(List.of(2, 1, 1), lengths);
+    assertEquals(List.of(2, 2, 2), lengths, "each continues the first run");
   }
 
   @Test

@@ -44,7 +44,8 @@ class TuneReportTest {
         false,
         null,
         null,
-        null, null);
+        null,
+        null);
   }
 
   private static TuneResult result() {

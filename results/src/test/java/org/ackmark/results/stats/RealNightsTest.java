@@ -15,9 +15,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.ackmark.results.Quartiles;
 import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.summary.Groups;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -35,9 +37,7 @@ class RealNightsTest {
 
   @Test
   void shouldRarelyBeRedWithoutALastingLoss() throws IOException {
-    String folder = System.getProperty("results.series", "");
-    assumeFalse(folder.isEmpty(), "SKIPPED: no -Dresults.series");
-    for (Path file : RunDirectory.entries(Path.of(folder), it -> it.toString().endsWith(".csv"))) {
+    for (Path file : files()) {
       List<double[]> suite = costs(file);
       replay(suite);
       plant(suite, 6, "found if planted in every sixth");
@@ -146,5 +146,94 @@ class RealNightsTest {
                 .map(it -> rows.getFirst()[column].contains(" ops/") ? -it : it)
                 .toArray())
         .toList();
+  }
+
+  /** A team that accepts nothing. Each benchmark alone loses 20 or 30 % from night 29 on. */
+  @Test
+  void shouldNotLetARegressionPassAgainThatNobodyFixed() throws IOException {
+    for (Path file : files()) {
+      List<double[]> suite =
+          costs(file).stream()
+              .filter(it -> DoubleStream.of(it).allMatch(Double::isFinite))
+              .toList();
+      if (!suite.isEmpty()) {
+        countAlarms(suite, "if the third is accepted", Integer.MAX_VALUE);
+        countAlarms(suite, "if none is accepted", 0);
+      }
+      suite.stream()
+          .filter(it -> it.length >= STEADY + 40)
+          .forEach(costs -> {
+            plantLasting(costs, -Math.log(0.8));
+            plantLasting(costs, -Math.log(0.7));
+          });
+    }
+    System.out.println("a team that waits: " + counts);
+    assertTrue(counts.get("passed again") <= 0.02 * counts.get("failed"));
+  }
+
+  private void countAlarms(List<double[]> suite, String team, int acceptsUntil) {
+    String codes = exitCodes(suite, acceptsUntil);
+    codes.chars().forEach(code -> count("red nights " + team, code == '1'));
+    codes
+        .replaceAll("1{3,}", "")
+        .chars()
+        .forEach(code -> count("red nights in spells under three " + team, code == '1'));
+  }
+
+  private void plantLasting(double[] costs, double loss) {
+    double[] slow =
+        IntStream.range(0, STEADY + 40)
+            .mapToDouble(n -> costs[n] + (n < STEADY ? 0 : loss))
+            .toArray();
+    double before = Math.max(at(5 / 9.0, slow, 0, 10), at(5 / 9.0, slow, STEADY - 10, STEADY));
+    if (IntStream.of(0, 10, 20, 30)
+        .allMatch(n -> at(5 / 9.0, slow, STEADY + n, STEADY + n + 10) - before >= 1.5 * MARGIN)) {
+      String codes = exitCodes(List.of(slow), STEADY).substring(STEADY);
+      count("failed", codes.contains("1"));
+      count("passed again", codes.matches(".*1.*0.*"));
+      int fixed = STEADY + 10;
+      System.arraycopy(costs, fixed, slow, fixed, slow.length - fixed);
+      String after = exitCodes(List.of(slow), STEADY).substring(fixed - 1);
+      count("fixed while red", after.startsWith("1"));
+      count("passed the night after the fix", after.startsWith("10"));
+      count("passed within three nights of the fix", after.matches("1.?.?0.*"));
+    }
+  }
+
+  /**
+   * Returns a digit for each night. Before {@code acceptsUntil}, the third red night in a row is
+   * accepted.
+   */
+  private static String exitCodes(List<double[]> suite, int acceptsUntil) {
+    List<BenchmarkTrack> tracks = suite.stream().map(_ -> new BenchmarkTrack(MARGIN)).toList();
+    StringBuilder codes = new StringBuilder();
+    for (int night = 0, red = 0; night < suite.getFirst().length; night++) {
+      for (int i = 0; i < tracks.size(); i++) {
+        tracks.get(i).add(night, suite.get(i)[night]);
+      }
+      BenchmarkTrack.judge(tracks);
+      Map<Standing.State, List<BenchmarkTrack>> byState =
+          Groups.by(
+              tracks, it -> it.standing().map(Standing::state).orElse(Standing.State.SUSPECT));
+      red = byState.containsKey(Standing.State.FAILED) ? red + 1 : 0;
+      codes.append(
+          red > 0
+              ? 1
+              : byState.containsKey(Standing.State.SUSPECT)
+                      || byState.containsKey(Standing.State.RECOVERING)
+                  ? 3
+                  : 0);
+      if (red == 3 && night < acceptsUntil) {
+        byState.get(Standing.State.FAILED).forEach(it -> it.accept(false));
+        red = 0;
+      }
+    }
+    return codes.toString();
+  }
+
+  private static List<Path> files() {
+    String folder = System.getProperty("results.series", "");
+    assumeFalse(folder.isEmpty(), "SKIPPED: no -Dresults.series");
+    return RunDirectory.entries(Path.of(folder), it -> it.toString().endsWith(".csv"));
   }
 }

@@ -23,6 +23,15 @@ public final class SvgPath {
     return empty() ? jump(x, y) : to(x, y);
   }
 
+  /** Goes to the point sideways and then up or down, or starts the path there if it is empty. */
+  public SvgPath step(double x, double y) {
+    if (empty()) {
+      return jump(x, y);
+    }
+    data.append('H').append(text(x)).append('V').append(text(y));
+    return this;
+  }
+
   /** Adds a dot, which a round line cap makes visible. */
   public SvgPath dot(double x, double y) {
     jump(x, y);
