@@ -51,7 +51,9 @@ final class BaselineCommand extends CommandGroup {
         "         ackmark baseline promote out --to baselines/ --accept"
       })
   static final class Promote extends AckmarkCommand {
-    @Parameters(paramLabel = "RUN", description = "The directory of a complete run.")
+    @Parameters(
+        paramLabel = "RUN",
+        description = "The directory of a complete run, or results of JMH.")
     private Path run;
 
     @Option(

@@ -45,7 +45,7 @@ final class HistoryCommand extends ResultCommand {
       arity = "0..1",
       paramLabel = "DIR",
       description =
-          "The directory that contains the baselines, runs, or JSON files of JMH (default:"
+          "The directory that contains the runs, baselines, or JSON files of JMH (default:"
               + " results/runs in the checkout).")
   private Path folder;
 

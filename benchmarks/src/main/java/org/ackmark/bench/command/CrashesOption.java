@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.text.Shell;
 import picocli.CommandLine.Option;
 
 /** The option {@code --crashes}, which hands the result of a crash test to another command. */
@@ -33,8 +35,20 @@ public final class CrashesOption {
             "--crashes %s holds no %s; specify the --out of ackmark crash"
                 .formatted(directory, CrashResult.FILE));
       }
-      results.addAll(CrashResult.read(RunDirectory.open(directory)));
+      for (CrashResult result : CrashResult.read(RunDirectory.open(directory))) {
+        results.add(
+            result.withFailures(
+                result.failures().stream().map(it -> replayedIn(directory, it)).toList()));
+      }
     }
     return results;
+  }
+
+  /**
+   * A stored command has a placeholder for an absolute directory, which may have been moved since.
+   */
+  private static FailingState replayedIn(Path directory, FailingState state) {
+    String word = Shell.word(directory);
+    return state.withReplay(state.replay().replace("'<out>", word + "'").replace("<out>", word));
   }
 }

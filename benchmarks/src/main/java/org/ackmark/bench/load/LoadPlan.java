@@ -172,8 +172,13 @@ public record LoadPlan(
 
   ShardNeeds shardNeeds() {
     return subjects.stream()
-        .map(it -> ShardNeeds.ofOpenLoop(it, scenario))
+        .map(it -> ShardNeeds.ofOpenLoop(it, scenario, store))
         .reduce(ShardNeeds.NONE, ShardNeeds::max);
+  }
+
+  /** Returns what the shards need; empty without shards. */
+  public Optional<String> needsInWords() {
+    return shardNeeds().words(heap(), 1);
   }
 
   /** Returns the heap of the measuring JVMs, whose stores are small. */

@@ -48,9 +48,7 @@ final class LoadText {
     for (LogSpec subject : plan.subjects()) {
       text.append(subject.label()).append(": ").append(rates(plan)).append(System.lineSeparator());
     }
-    plan.shardNeeds()
-        .words(plan.heap())
-        .ifPresent(it -> text.append(it).append(System.lineSeparator()));
+    plan.needsInWords().ifPresent(it -> text.append(it).append(System.lineSeparator()));
     return text.append(announcement(plan)).append(System.lineSeparator()).toString();
   }
 

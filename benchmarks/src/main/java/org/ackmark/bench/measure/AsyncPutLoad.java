@@ -58,6 +58,7 @@ final class AsyncPutLoad implements Load {
         .daemon()
         .name("ackmark-caller")
         .start(() -> {
+          group.awaitStart();
           inTurn(this::putAll);
           group.busiest().threadEnds();
         });

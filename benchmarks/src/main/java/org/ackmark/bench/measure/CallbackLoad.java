@@ -48,7 +48,10 @@ final class CallbackLoad implements Load {
       Thread.ofPlatform()
           .daemon()
           .name("ackmark-caller")
-          .start(() -> submitFirstRecords(group::isOpen));
+          .start(() -> {
+            group.awaitStart();
+            submitFirstRecords(group::isOpen);
+          });
     }
   }
 

@@ -37,6 +37,7 @@ final class EventLoopLoad implements Load {
   }
 
   private void run() {
+    group.awaitStart();
     try {
       for (Slot slot : slots) {
         slot.submit(System.nanoTime());

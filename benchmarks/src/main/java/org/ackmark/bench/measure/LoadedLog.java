@@ -179,7 +179,8 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
     }
     group.clear();
     load =
-        new ShardLoads(shards.all().stream().map(it -> kind.on(it, group, smallGroups)).toList());
+        new ShardLoads(
+            shards.all().stream().map(it -> kind.on(it, group, smallGroups)).toList(), group);
   }
 
   /** Opens the gate, and starts a load on this log. */

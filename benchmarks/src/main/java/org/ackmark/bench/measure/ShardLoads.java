@@ -2,13 +2,24 @@ package org.ackmark.bench.measure;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Starts and stops the load generators of all shards together. Not thread-safe. */
-public record ShardLoads(List<Load> each) implements Load {
+public record ShardLoads(List<Load> each, WriterGroup group) implements Load {
   @Override
   public void start(long durationNs) throws IOException {
-    for (Load load : each) {
-      load.start(durationNs);
+    if (each.size() == 1) {
+      each.getFirst().start(durationNs);
+      return;
+    }
+    // Busy shards would leave this thread no CPU for starting the others.
+    CompletableFuture<Void> start = group.holdStart();
+    try {
+      for (Load load : each) {
+        load.start(durationNs);
+      }
+    } finally {
+      start.complete(null);
     }
   }
 

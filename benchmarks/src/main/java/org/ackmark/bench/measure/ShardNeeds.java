@@ -21,9 +21,11 @@ import org.ackmark.wal.io.FileMethod;
  *
  * @param heapBytes mostly the histograms of the load generators
  * @param bufferBytes the logs' memory outside the heap
+ * @param snapshotBytes the buffers of stores that all write a snapshot at once
  */
-public record ShardNeeds(int shards, long heapBytes, long bufferBytes, long openFiles) {
-  public static final ShardNeeds NONE = new ShardNeeds(1, 0, 0, 0);
+public record ShardNeeds(
+    int shards, long heapBytes, long bufferBytes, long snapshotBytes, long openFiles) {
+  public static final ShardNeeds NONE = new ShardNeeds(1, 0, 0, 0, 0);
 
   private static final long HISTOGRAM_BYTES = 280_000;
   private static final int CLOSED_LOOP_HISTOGRAMS = 3;
@@ -31,23 +33,24 @@ public record ShardNeeds(int shards, long heapBytes, long bufferBytes, long open
   /** Three recorders, the times of the disk, and the slowest commits and calls. */
   private static final int OPEN_LOOP_HISTOGRAMS = 13;
 
-  /** Buffers for padding and for snapshots, and the stacks of a shard's threads. */
+  /** Buffers for padding, and the stacks of a shard's threads. */
   private static final long BESIDE_BUFFER_BYTES = 3L << 19;
 
-  private static final long JVM_BYTES = 128L << 20;
+  private static final long JVM_BYTES = 192L << 20;
+  private static final long SNAPSHOT_BYTES = 4L << 20;
   private static final int JVM_FILES = 150;
   private static final int FILES_PER_LOG = 6;
   private static final int MAX_UNSYNCED_SEGMENTS = 64;
 
-  public static ShardNeeds ofClosedLoop(LogSpec log, Scenario scenario) {
-    return of(log, scenario, CLOSED_LOOP_HISTOGRAMS);
+  public static ShardNeeds ofClosedLoop(LogSpec log, Scenario scenario, boolean store) {
+    return of(log, scenario, store, CLOSED_LOOP_HISTOGRAMS);
   }
 
-  public static ShardNeeds ofOpenLoop(LogSpec log, Scenario scenario) {
-    return of(log, scenario, OPEN_LOOP_HISTOGRAMS);
+  public static ShardNeeds ofOpenLoop(LogSpec log, Scenario scenario, boolean store) {
+    return of(log, scenario, store, OPEN_LOOP_HISTOGRAMS);
   }
 
-  private static ShardNeeds of(LogSpec log, Scenario scenario, int histograms) {
+  private static ShardNeeds of(LogSpec log, Scenario scenario, boolean store, int histograms) {
     int shards = log.shards();
     if (shards == 1) {
       return NONE;
@@ -63,6 +66,7 @@ public record ShardNeeds(int shards, long heapBytes, long bufferBytes, long open
         shards,
         HISTOGRAM_BYTES * shards * (histograms + ofBreakdown),
         shards * (options.bufferBytes() + groups * options.groupCapBytes() + BESIDE_BUFFER_BYTES),
+        store ? shards * SNAPSHOT_BYTES : 0,
         JVM_FILES
             + (log.hasFiles() ? shards * (FILES_PER_LOG + unsyncedSegments(log, options)) : 0));
   }
@@ -80,25 +84,28 @@ public record ShardNeeds(int shards, long heapBytes, long bufferBytes, long open
         Math.max(shards, other.shards),
         Math.max(heapBytes, other.heapBytes),
         Math.max(bufferBytes, other.bufferBytes),
+        Math.max(snapshotBytes, other.snapshotBytes),
         Math.max(openFiles, other.openFiles));
   }
 
-  /** Returns the needs of a JVM with this heap in words; empty without shards. */
-  public Optional<String> words(Heap heap) {
+  /** Returns the needs of so many JVMs with this heap in words; empty without shards. */
+  public Optional<String> words(Heap heap, long jvms) {
     return shards == 1
         ? Optional.empty()
         : Optional.of(
             "%s shards need about %s of memory and %s open files"
                 .formatted(
-                    shards, Quantities.size(memoryBytes(heap)), Quantities.number(openFiles)));
+                    shards,
+                    Quantities.size(memoryBytes(heap, jvms)),
+                    Quantities.number(openFiles)));
   }
 
   /**
-   * Checks that a JVM with this heap can run the shards on this machine.
+   * Checks that so many JVMs with this heap can take turns at running the shards on this machine.
    *
    * @throws UsageException if it can't
    */
-  public void require(Heap heap) {
+  public void require(Heap heap, long jvms) {
     if (shards > 1) {
       long maxFiles =
           ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
@@ -106,6 +113,7 @@ public record ShardNeeds(int shards, long heapBytes, long bufferBytes, long open
               : Long.MAX_VALUE;
       require(
           heap,
+          jvms,
           AvailableMemory.bytes(KernelFiles.live()),
           Runtime.getRuntime().maxMemory(),
           maxFiles);
@@ -113,13 +121,13 @@ public record ShardNeeds(int shards, long heapBytes, long bufferBytes, long open
   }
 
   /** A JVM may have {@code maxHeapBytes} of heap, and as much again in buffers. */
-  void require(Heap heap, long freeBytes, long maxHeapBytes, long maxFiles) {
+  void require(Heap heap, long jvms, long freeBytes, long maxHeapBytes, long maxFiles) {
     if (openFiles > maxFiles) {
       throw new UsageException(
           "%s shards need about %s open files, but the limit is %s; raise it with ulimit -n, or use fewer shards"
               .formatted(shards, Quantities.number(openFiles), Quantities.number(maxFiles)));
     }
-    requireBytes("memory", memoryBytes(heap), freeBytes, "");
+    requireBytes("memory", memoryBytes(heap, jvms), freeBytes, "");
     requireBytes("memory for their heap", heapBytes + JVM_BYTES, maxHeapBytes, "");
     requireBytes(
         "memory for their buffers", bufferBytes, maxHeapBytes, ", or a smaller log.bufferBytes");
@@ -134,7 +142,8 @@ public record ShardNeeds(int shards, long heapBytes, long bufferBytes, long open
     }
   }
 
-  private long memoryBytes(Heap heap) {
-    return Math.max(heap.bytes(), heapBytes) + bufferBytes + JVM_BYTES;
+  private long memoryBytes(Heap heap, long jvms) {
+
+    return jvms * (Math.max(heap.bytes(), heapBytes) + JVM_BYTES) + bufferBytes + snapshotBytes;
   }
 }

@@ -9,12 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import org.ackmark.bench.machine.NativeMemory;
 import org.ackmark.bench.process.Closing;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.wal.WalCounters;
 
 /** The open shards of a trial, seen as one log. No commit passes through here. Not thread-safe. */
 final class Targets implements AutoCloseable {
+  /** So many shards leave hundreds of megabytes of buffers behind. */
+  private static final int MANY = 16;
+
   private final List<Target> all = new ArrayList<>();
   private Target syncedLast; // null until awaitSynced
 
@@ -71,6 +75,9 @@ final class Targets implements AutoCloseable {
       first().close(); // fails in the log's own words
     } else {
       Closing.all("a shard", all);
+    }
+    if (all.size() >= MANY) {
+      NativeMemory.release();
     }
   }
 }

@@ -35,6 +35,7 @@ final class ThreadLoad implements Load {
   }
 
   private void run(Writer writer) {
+    group.awaitStart();
     try {
       do {
         writer.perform(work);

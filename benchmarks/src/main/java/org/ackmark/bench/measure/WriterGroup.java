@@ -3,6 +3,7 @@ package org.ackmark.bench.measure;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -30,6 +31,7 @@ public final class WriterGroup {
   private final List<LatencyRecorder> responses = new CopyOnWriteArrayList<>();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private volatile boolean open;
+  private volatile CompletableFuture<Void> start = CompletableFuture.completedFuture(null);
 
   /** Creates a closed group without writers. */
   public WriterGroup(int recordBytes, boolean repeatsRecord) {
@@ -135,6 +137,17 @@ public final class WriterGroup {
     } else {
       responses.forEach(recorder -> recorder.takeInto(sum));
     }
+  }
+
+  /** Makes {@link #awaitStart} block until the result is completed. */
+  CompletableFuture<Void> holdStart() {
+    start = new CompletableFuture<>();
+    return start;
+  }
+
+  /** Must be called by each new thread of a closed loop before its first operation. */
+  void awaitStart() {
+    start.join();
   }
 
   public void setOpen(boolean value) {

@@ -47,10 +47,10 @@ final class ArmHosts implements AutoCloseable {
 
   private ArmHosts(JvmReuse reuse) {
     this.reuse = reuse;
-    long jvms = reuse.profile().points().stream().map(reuse::jvm).distinct().count();
+
     this.reused =
         reuse.rehearsalNs() > 0
-            ? WarmWorkers.compilingEagerly(HostMain.class, reuse.heap().oneOf(jvms))
+            ? WarmWorkers.compilingEagerly(HostMain.class, reuse.heap().oneOf(reuse.liveJvms()))
             : new WarmWorkers(HostMain.class, reuse.heap());
   }
 

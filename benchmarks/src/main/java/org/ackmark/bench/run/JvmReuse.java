@@ -83,9 +83,17 @@ record JvmReuse(MeasurementMethod method, Profile profile) {
     return rehearsalNs() + replicatedWarmUpNs() > 0 || profile.blocks() <= MAX_SHARING_BLOCKS;
   }
 
+  /**
+   * Returns how many measuring JVMs live at once, not counting those that are ended if memory is
+   * short.
+   */
+  long liveJvms() {
+    return rehearsalNs() > 0 ? profile.points().stream().map(this::jvm).distinct().count() : 1;
+  }
+
   ShardNeeds shardNeeds() {
     return profile.points().stream()
-        .map(it -> ShardNeeds.ofClosedLoop(it.log(), it.scenario()))
+        .map(it -> ShardNeeds.ofClosedLoop(it.log(), it.scenario(), it.benchmark().usesStore()))
         .reduce(ShardNeeds.NONE, ShardNeeds::max);
   }
 

@@ -147,7 +147,7 @@ record RunPlan(
     profile.points().forEach(point -> requirePlayable(point.scenario(), profile.limits(), arms));
     arms.forEach(arm -> requireReached(arm, profile));
     JvmReuse reuse = JvmReuse.of(profile, arms);
-    reuse.shardNeeds().require(reuse.heap());
+    reuse.shardNeeds().require(reuse.heap(), Math.max(arms.size(), reuse.liveJvms()));
     Schedule schedule = schedule(profile, SessionOptions.newSeed(), arms, choice.logs());
     return new RunPlan(session, profile, schedule, arms, choice.logs(), GateQuestion.NONE, 0);
   }
@@ -317,7 +317,10 @@ record RunPlan(
   /** Returns a sentence for each part of the profile that is left out. */
   List<String> notes() {
     List<String> notes = new ArrayList<>(profile.notes());
-    reuse().shardNeeds().words(reuse().heap()).ifPresent(notes::add);
+    reuse()
+        .shardNeeds()
+        .words(reuse().heap(), Math.max(arms.size(), reuse().liveJvms()))
+        .ifPresent(notes::add);
     profile.points().stream()
         .flatMap(point -> point.log().missing().stream())
         .distinct()

@@ -62,7 +62,7 @@ public record Sharding(int shards, long recordBytes, Set<String> fixed) {
     Map<String, Long> limits =
         new HashMap<>(Map.of("segmentBytes", maxBytes, "bufferBytes", maxBytes));
     if (options.variant().fileMethod() != null && options.variant().fileMethod().direct()) {
-      limits.put("groupCapBytes", maxBytes / 2); // each group in flight has a buffer
+      limits.put("groupCapBytes", maxBytes / 4); // each group in flight has a buffer
     }
     limits.keySet().removeAll(fixed);
     Map<String, String> settings = new HashMap<>(options.settings());

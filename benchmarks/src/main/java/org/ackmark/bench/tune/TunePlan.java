@@ -185,6 +185,7 @@ record TunePlan(
                 Quantities.count(candidates().tried().size(), "log"),
                 budget().reservedFinalists() == 1 ? "" : " two",
                 Quantities.duration(budgetNs)));
+    loads().needsInWords().ifPresent(lines::add);
     if (!foreign.isEmpty() && !store) {
       lines.add("plus a minute or two for each crash test that a setting of yours still needs");
     }

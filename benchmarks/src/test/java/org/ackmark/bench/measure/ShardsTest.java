@@ -123,13 +123,16 @@ class ShardsTest {
   void shouldFit64ShardsIntoASmallMachineAndRefuseWhatDoesNot(Variant variant) {
     LogSpec log = LogSpec.of(WalOptions.of(variant));
     ShardNeeds needs =
-        ShardNeeds.ofOpenLoop(new Sharding(64, 1024, Set.of()).of(log), Scenario.PLAIN);
+        ShardNeeds.ofOpenLoop(new Sharding(64, 1024, Set.of()).of(log), Scenario.PLAIN, true);
     Heap heap = new Heap(512L << 20);
-    needs.require(heap, 1500L << 20, heap.bytes(), 1024);
+    needs.require(heap, 1, 1500L << 20, heap.bytes(), 1024);
 
-    assertThrows(UsageException.class, () -> needs.require(heap, 600L << 20, heap.bytes(), 1024));
-    assertThrows(UsageException.class, () -> needs.require(heap, 1500L << 20, heap.bytes(), 100));
-    ShardNeeds large = ShardNeeds.ofOpenLoop(log.onShards(64), Scenario.PLAIN);
-    assertThrows(UsageException.class, () -> large.require(heap, 1500L << 20, heap.bytes(), 1024));
+    assertThrows(
+        UsageException.class, () -> needs.require(heap, 1, 600L << 20, heap.bytes(), 1024));
+    assertThrows(
+        UsageException.class, () -> needs.require(heap, 1, 1500L << 20, heap.bytes(), 100));
+    ShardNeeds large = ShardNeeds.ofOpenLoop(log.onShards(64), Scenario.PLAIN, true);
+    assertThrows(
+        UsageException.class, () -> large.require(heap, 1, 1500L << 20, heap.bytes(), 1024));
   }
 }

@@ -57,12 +57,12 @@ class CiScriptTest {
   @CsvSource({
     "0, 0, true, 2",
     "0, 3, true, 2",
-    "0, 1, false, 0",
+    "0, 1, true, 0",
     "0, 5, false, 0",
     "0, 6, false, 0",
     "6, 6, false, 2"
   })
-  void shouldLetOnlyAPersonStoreAFailedNightAndNobodyOneThatLostData(
+  void shouldStoreASlowNightButLetNobodyStoreOneThatLostData(
       String crash, int gate, boolean promoted, int accept) throws Exception {
     settings.putAll(Map.of("CRASH", crash, "GATE", "" + gate));
     assertEquals(gate, job("nightly"));
@@ -137,6 +137,7 @@ class CiScriptTest {
     assertEquals(2, job("nightly"), "it would never get a baseline");
     settings.put(main, "trunk");
     assertEquals(1, job("nightly"));
+    Files.delete(folder.resolve("calls"));
     settings.put(branch, "faster");
     assertEquals(1, job("nightly"));
     settings.put("GATE", "0");
@@ -158,7 +159,8 @@ class CiScriptTest {
     assertEquals(0, job("nightly"));
 
     Path kept = folder.resolve("home/.local/state/ackmark/team/my-log/baselines");
-    assertTrue(calls().getLast().endsWith("--to " + kept));
+    assertTrue(calls().reversed().get(1).endsWith("--to " + kept));
+    assertEquals("history " + kept + " --out out/history.html", calls().getLast());
     assertEquals(List.of(kept.resolve("accepted")), DirectoryTrees.entries(kept));
   }
 

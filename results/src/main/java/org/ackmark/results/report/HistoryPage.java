@@ -61,7 +61,13 @@ public final class HistoryPage {
     Element header =
         PageFrame.header(heading).add(Html.text("p", "subtitle", span())).add(legend());
     return new PageFrame("Ackmark: " + heading, toolVersion)
-        .render(header, sections, PageFrame.footer(details()).add(runs));
+        .render(
+            header,
+            sections,
+            Element.of("footer")
+                .add(Html.text("h2", "Annotations and changes"))
+                .add(details())
+                .add(runs));
   }
 
   private String heading(int open) {
@@ -109,6 +115,7 @@ public final class HistoryPage {
         };
     item.accept("reference", "reference");
     item.accept("limit", "limit");
+    item.accept("dots suspect", "suspect");
     item.accept("dots failed", "failed");
     item.accept("dots accepted", "accepted");
     item.accept("dots excluded", "disturbed");
@@ -183,7 +190,9 @@ public final class HistoryPage {
                   .distinct()
                   .collect(Collectors.joining("; "));
           runs.add(
-              Html.text("li", Phrases.joined(" · ", verdict, run.day(), commit, run.run(), notes)));
+              Html.text(
+                  "li",
+                  Phrases.joined(" · ", verdict, run.day(), commit, "run " + run.run(), notes)));
           return numbers.size();
         });
   }

@@ -18,6 +18,7 @@ import org.ackmark.results.report.svg.LogScale;
 import org.ackmark.results.report.svg.Plot;
 import org.ackmark.results.report.svg.Scale;
 import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.stats.Standing;
 
 /**
  * Plots one benchmark over its runs, with the gate's reference and limit. A page may have a hundred
@@ -63,6 +64,9 @@ public record HistoryChart(Series series) {
     canvas.path("values", line);
     canvas.path("dots", dots(plot, _ -> runs.size() <= 2 * MAX_LINES));
     canvas.path("dots excluded", dots(plot, Session::doubtful));
+    canvas.path(
+        "dots suspect",
+        dots(plot, it -> it.gate() != null && it.gate().verdict() == Standing.State.SUSPECT));
     canvas.path("dots failed", dots(plot, Session::failed));
     canvas.path("dots accepted", dots(plot, it -> it.accepted() != null));
   }
