@@ -19,7 +19,9 @@ import tempfile
 
 ACKMARK = pathlib.Path(__file__).resolve().parents[2] / "ackmark"
 MAX_SHARE = 0.1
-EXACT_FRAMES = "-XX:+UnlockDiagnosticVMOptions -XX:+DebugNonSafepoints"  # or inlined code counts for its caller
+# Without these flags, inlined code of the store counts for its caller.
+EXACT_FRAMES = ("-XX:+UnlockDiagnosticVMOptions -XX:+DebugNonSafepoints"
+                " -XX:CompileCommand=dontinline,org.ackmark.wal.*::putAsync")
 
 
 def owner(stack: str) -> tuple[str, str]:
