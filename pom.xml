@@ -26,24 +26,25 @@
     <module>quorum/bom</module>
   </modules>
 
-  <!-- Every version is pinned here, once. -->
+  <!-- Every version is pinned here, except those of the logs in benchmarks/peers. -->
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <!-- The build's folder in each module; the profile build-only moves it. -->
     <ackmark.target>target</ackmark.target>
+    <buildOnly>false</buildOnly>
     <ackmark.look-for-jdk>none</ackmark.look-for-jdk>
     <!-- The commit that is built; `ackmark package` names it, and git tells it in a checkout. -->
     <ackmark.commit/>
     <!-- The JUnit tags of the tests that run; the profile deep runs all. -->
     <ackmark.unit-tests>!deep</ackmark.unit-tests>
     <ackmark.integration-tests>quick</ackmark.integration-tests>
-    <!-- For fast JVM starts in short tests. The profile deep removes these flags. -->
-    <ackmark.fast-start>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</ackmark.fast-start>
-    <ackmark.test-flags>${ackmark.fast-start}</ackmark.test-flags>
-    <ackmark.integration-flags/>
-    <ackmark.only-totals>true</ackmark.only-totals>
+    <!-- Short tests end before the optimising compiler pays off. The profile deep removes these flags. -->
+    <ackmark.test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</ackmark.test-flags>
+    <!-- The test JVMs of a module. -->
+    <ackmark.forks>2</ackmark.forks>
+    <ackmark.test-memory>-XX:ErgoHeapSizeLimit=2g</ackmark.test-memory>
     <!-- jvm.options holds the flags that the launcher uses too. The class DiskWait explains the last one. -->
     <ackmark.test-jvm>@"${maven.multiModuleProjectDirectory}/jvm.options" ${ackmark.test-memory} ${ackmark.test-flags} -Djunit.jupiter.extensions.autodetection.enabled=true -Dackmark.longestDiskWaitMs=100</ackmark.test-jvm>
     <!-- Failsafe itself does not heed -DskipTests. -->
@@ -55,39 +56,31 @@
 
     <archunit.version>1.5.0</archunit.version>
     <chronicle-bytes.version>2026.4</chronicle-bytes.version>
+    <chronicle-core.version>2026.4</chronicle-core.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <fray.version>0.9.2</fray.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <jmh.version>1.37</jmh.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <junit.version>6.1.3</junit.version>
-    <netty.version>4.2.17.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <ratis.version>3.3.0</ratis.version>
+    <ratis-thirdparty.version>1.1.0</ratis-thirdparty.version>
     <record-builder.version>52</record-builder.version>
-    <slf4j.version>2.0.18</slf4j.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <surefire.version>3.6.1</surefire.version>
 
-    <!-- Logs of other projects that `ackmark run peers` measures; only the profile peers needs them. -->
-    <aeron.version>1.51.0</aeron.version>
-    <artemis.version>2.57.0</artemis.version>
-    <bookkeeper.version>4.18.2</bookkeeper.version>
-    <chronicle-queue.version>2026.4</chronicle-queue.version>
-    <h2.version>2.5.252</h2.version>
-    <lmdbjava.version>0.9.3</lmdbjava.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
-
     <error-prone.version>2.52.0</error-prone.version>
-    <!-- Checking the tests' code takes a minute, so only .ci/run does that. -->
-    <error-prone.skipped>src/test</error-prone.skipped>
     <error-prone.matters-of-taste>-Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</error-prone.matters-of-taste>
     <!-- Text is the same wherever it is made: %s writes whole numbers, Locale.ROOT is for other formats and for case. -->
     <error-prone.one-locale>-Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</error-prone.one-locale>
-    <!-- The slowest checks for libraries that the project does not use. -->
-    <error-prone.other-libraries>-Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:DirectInvocationOnMock:OFF -Xep:FloggerArgumentToString:OFF -Xep:ForOverride:OFF -Xep:FutureTransformAsync:OFF -Xep:JUnit3TestNotRun:OFF -Xep:JodaToSelf:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MockNotUsedInProduction:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:TruthIncompatibleType:OFF</error-prone.other-libraries>
     <google-java-format.version>2.0.0</google-java-format.version>
   </properties>
 
@@ -135,11 +128,6 @@
         <version>${picocli.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.aeron</groupId>
-        <artifactId>aeron-archive</artifactId>
-        <version>${aeron.version}</version>
-      </dependency>
-      <dependency>
         <groupId>io.soabase.record-builder</groupId>
         <artifactId>record-builder-core</artifactId>
         <version>${record-builder.version}</version>
@@ -160,8 +148,8 @@
       </dependency>
       <dependency>
         <groupId>net.openhft</groupId>
-        <artifactId>chronicle-queue</artifactId>
-        <version>${chronicle-queue.version}</version>
+        <artifactId>chronicle-core</artifactId>
+        <version>${chronicle-core.version}</version>
         <exclusions>
           <!-- It reports usage to a server. -->
           <exclusion>
@@ -171,21 +159,24 @@
         </exclusions>
       </dependency>
       <dependency>
-        <groupId>org.apache.artemis</groupId>
-        <artifactId>artemis-journal</artifactId>
-        <version>${artemis.version}</version>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.apache.bookkeeper</groupId>
-        <artifactId>bookkeeper-server</artifactId>
-        <version>${bookkeeper.version}</version>
-        <exclusions>
-          <!-- It would write to the terminal. -->
-          <exclusion>
-            <groupId>org.apache.logging.log4j</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang3.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -218,11 +209,6 @@
         <version>${ratis.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.h2database</groupId>
-        <artifactId>h2</artifactId>
-        <version>${h2.version}</version>
-      </dependency>
-      <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
         <version>${json-schema-validator.version}</version>
@@ -236,11 +222,6 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.lmdbjava</groupId>
-        <artifactId>lmdbjava</artifactId>
-        <version>${lmdbjava.version}</version>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jmh</groupId>
@@ -270,11 +251,6 @@
         <version>${fray.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.rocksdb</groupId>
-        <artifactId>rocksdbjni</artifactId>
-        <version>${rocksdb.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
@@ -299,11 +275,7 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <includes>
-          <include>LICENSE</include>
-        </includes>
-        <targetPath>META-INF</targetPath>
+        <directory>${project.build.directory}/licence</directory>
       </resource>
     </resources>
     <testResources>
@@ -311,11 +283,7 @@
         <directory>src/test/resources</directory>
       </testResource>
       <testResource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <includes>
-          <include>LICENSE</include>
-        </includes>
-        <targetPath>META-INF</targetPath>
+        <directory>${project.build.directory}/licence</directory>
       </testResource>
     </testResources>
     <pluginManagement>
@@ -344,20 +312,17 @@
           <artifactId>maven-enforcer-plugin</artifactId>
           <version>3.7.0</version>
         </plugin>
-        <!-- Integration tests, *IT: processes, sockets, mounts, whole runs and long searches. -->
+        <!-- Integration tests, *IT: processes, sockets, mounts, whole runs and long searches. Without the profile
+             deep, only the module benchmarks has any. -->
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>${ackmark.test-jvm} ${ackmark.integration-flags}</argLine>
+            <argLine>${ackmark.test-jvm}</argLine>
             <groups>${ackmark.integration-tests}</groups>
             <forkCount>${ackmark.forks}</forkCount>
-            <!-- The same on every machine, and the longest classes do not come last. -->
-            <runOrder>reversealphabetical</runOrder>
+            <runOrder>alphabetical</runOrder> <!-- the default differs between machines -->
             <trimStackTrace>false</trimStackTrace>
-            <statelessTestsetInfoReporter>
-              <disable>${ackmark.only-totals}</disable>
-            </statelessTestsetInfoReporter>
             <excludedEnvironmentVariables>${ackmark.hidden-from-tests}</excludedEnvironmentVariables>
             <!-- Without a UTF-8 locale the program prints only ASCII. -->
             <environmentVariables>
@@ -367,6 +332,14 @@
             <!-- Not the jar: its manifest would put every library on the class path a second time. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>integration-test</goal>
+                <goal>verify</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
@@ -406,9 +379,6 @@
             </systemPropertyVariables>
             <forkCount>${ackmark.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
-            <statelessTestsetInfoReporter>
-              <disable>${ackmark.only-totals}</disable>
-            </statelessTestsetInfoReporter>
             <excludedEnvironmentVariables>${ackmark.hidden-from-tests}</excludedEnvironmentVariables>
             <!-- Without a UTF-8 locale the program prints only ASCII. -->
             <environmentVariables>
@@ -421,11 +391,6 @@
         <plugin>
           <artifactId>maven-toolchains-plugin</artifactId>
           <version>3.3.0</version>
-        </plugin>
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -461,6 +426,31 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- For every jar. It is copied, because an IDE refuses a resource folder that contains the module. -->
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <?m2e ignore?>
+            <id>copy-licence</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/licence/META-INF</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}</directory>
+                  <includes>
+                    <include>LICENSE</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Without a JDK 25 the launcher says what to install. The next step fails, unless toolchains.xml names one. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -537,18 +527,32 @@
         <ackmark.unit-tests>any() | none()</ackmark.unit-tests>
         <ackmark.integration-tests>any() | none()</ackmark.integration-tests>
         <ackmark.test-flags/>
-        <ackmark.only-totals>false</ackmark.only-totals>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- `mvn verify -Pdeep,rest`: only the tests that `mvn verify` leaves out. Those tagged concurrent run again,
-         because the optimising compiler may reorder their memory accesses. The flag saves CPU time. -->
+         because the optimising compiler may reorder their memory accesses. -->
     <profile>
       <id>rest</id>
       <properties>
         <ackmark.unit-tests>deep | concurrent</ackmark.unit-tests>
         <ackmark.integration-tests>!quick</ackmark.integration-tests>
-        <ackmark.integration-flags>-XX:+UseSerialGC</ackmark.integration-flags>
+      </properties>
+    </profile>
+
+    <!-- `mvn verify -Plow-memory`: for 2 GiB. One test JVM for each module, which gives back the memory that it frees. -->
+    <profile>
+      <id>low-memory</id>
+      <properties>
+        <ackmark.forks>1</ackmark.forks>
+        <ackmark.test-memory>-XX:ErgoHeapSizeLimit=2g -XX:NewRatio=8 -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=30 -XX:-ShrinkHeapInSteps -XX:TrimNativeHeapInterval=1000</ackmark.test-memory>
       </properties>
     </profile>
 
@@ -583,6 +587,9 @@
             <configuration>
               <skipTests>true</skipTests>
             </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
           </plugin>
         </plugins>
       </build>
@@ -663,13 +670,10 @@
                   <goal>copy-resources</goal>
                 </goals>
                 <configuration>
-                  <outputDirectory>${project.build.directory}/reports/apidocs/META-INF</outputDirectory>
+                  <outputDirectory>${project.build.directory}/reports/apidocs</outputDirectory>
                   <resources>
                     <resource>
-                      <directory>${maven.multiModuleProjectDirectory}</directory>
-                      <includes>
-                        <include>LICENSE</include>
-                      </includes>
+                      <directory>${project.build.directory}/licence</directory>
                     </resource>
                   </resources>
                 </configuration>
@@ -722,16 +726,11 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>-Xplugin:ErrorProne ${error-prone.matters-of-taste} ${error-prone.one-locale} ${error-prone.other-libraries} -XepExcludedPaths:.*/(generated(-test)?-sources|${error-prone.skipped})/.*</arg>
+                  <arg>-Xplugin:ErrorProne ${error-prone.matters-of-taste} ${error-prone.one-locale} -XepExcludedPaths:.*/generated(-test)?-sources/.*</arg>
                   <!-- For the javac that Maven forks if it runs on an older Java itself; otherwise .mvn/jvm.config applies. -->
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
                   <arg>-J-XX:+UseParallelGC</arg>
-                  <arg>-J-XX:InitialRAMPercentage=4</arg>
                   <arg>-J-XX:ErgoHeapSizeLimit=2g</arg>
-                  <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
-                  <arg>-J-XX:-BytecodeVerificationRemote</arg>
-                  <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-                  <arg>-J-XX:+UseTransparentHugePages</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -776,36 +775,23 @@
               </execution>
             </executions>
           </plugin>
-          <!-- Two test JVMs for each of two modules need 4 GiB. With less there is one, which gives back the memory
-               that it has freed. Maven's heap is a quarter of the memory. -->
+          <!-- A module declares each library that its code uses. -->
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
+            <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
-                <id>as-many-test-JVMs-as-fit</id>
+                <id>declared-libraries</id>
                 <goals>
-                  <goal>bsh-property</goal>
+                  <goal>analyze-only</goal>
                 </goals>
                 <configuration>
-                  <source>
-                    boolean roomy = Runtime.getRuntime().maxMemory() > 800000000L;
-                    project.getProperties().setProperty("ackmark.forks", roomy ? "2" : "1");
-                    project.getProperties().setProperty("ackmark.test-memory", "-XX:ErgoHeapSizeLimit=2g" + (roomy ? "" :
-                        " -XX:NewRatio=8 -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=30 -XX:-ShrinkHeapInSteps -XX:TrimNativeHeapInterval=1000"));
-                  </source>
+                  <failOnWarning>true</failOnWarning>
+                  <!-- Some are found only at run time, such as native code and JUnit's engine. -->
+                  <ignoredUnusedDeclaredDependencies>*</ignoredUnusedDeclaredDependencies>
+                  <ignoreAllNonTestScoped>true</ignoreAllNonTestScoped>
+                  <!-- The parts of the test frameworks JUnit and Fray. -->
+                  <ignoredUsedUndeclaredDependencies>org.junit.*,org.opentest4j,org.pastalab.*,org.jetbrains.kotlin</ignoredUsedUndeclaredDependencies>
                 </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
               </execution>
             </executions>
           </plugin>
@@ -822,9 +808,21 @@
           <name>!buildOnly</name>
         </property>
       </activation>
-      <modules>
-        <module>format-check.xml</module>
-      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>format-check-skipped</id>

@@ -27,6 +27,14 @@
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
@@ -55,6 +63,26 @@
       <artifactId>HdrHistogram</artifactId>
     </dependency>
     <dependency>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-lang3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-classes-epoll</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-client</artifactId>
     </dependency>
@@ -69,6 +97,11 @@
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-thirdparty-misc</artifactId>
+      <version>${ratis-thirdparty.version}</version>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
@@ -99,34 +132,10 @@
   <build>
     <!-- target/ackmark.jar finds its dependencies in target/lib: JMH's forks inherit that class path. -->
     <finalName>ackmark</finalName>
-    <pluginManagement>
-      <plugins>
-        <!-- Tests tagged alone run after the others, in one JVM: a test beside them would change what they observe. -->
-        <plugin>
-          <artifactId>maven-failsafe-plugin</artifactId>
-          <executions>
-            <execution>
-              <id>default</id>
-              <configuration>
-                <excludedGroups>alone</excludedGroups>
-              </configuration>
-            </execution>
-            <execution>
-              <id>alone</id>
-              <phase>post-integration-test</phase>
-              <goals>
-                <goal>integration-test</goal>
-              </goals>
-              <configuration>
-                <groups>alone &amp; (${ackmark.integration-tests})</groups>
-                <forkCount>1</forkCount>
-              </configuration>
-            </execution>
-          </executions>
-        </plugin>
-      </plugins>
-    </pluginManagement>
     <plugins>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
@@ -173,6 +182,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>copy-class-path</id>
             <phase>package</phase>
             <goals>
@@ -190,15 +200,42 @@
   </build>
 
   <profiles>
-    <!-- The integration tests' hundreds of JVMs would mostly compile, but the long unit tests gain from that.
-         .ci/first-commands has the launcher's own flags. -->
+    <profile>
+      <id>deep</id>
+      <build>
+        <plugins>
+          <!-- Tests tagged alone run after the others, in one JVM: a test beside them would change what they observe. -->
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <configuration>
+                  <excludedGroups>alone</excludedGroups>
+                </configuration>
+              </execution>
+              <execution>
+                <id>alone</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>alone</groups>
+                  <forkCount>1</forkCount>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- The tests start hundreds of JVMs, which would mostly compile. .ci/first-commands has the launcher's own flags. -->
     <profile>
       <id>rest</id>
       <properties>
-        <ackmark.test-flags>-XX:+UseSerialGC</ackmark.test-flags>
-        <ackmark.integration-flags>${ackmark.fast-start}</ackmark.integration-flags>
-        <!-- The longest unit tests, of the package cli, come first. -->
-        <surefire.runOrder>alphabetical</surefire.runOrder>
+        <ackmark.test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</ackmark.test-flags>
       </properties>
     </profile>
 

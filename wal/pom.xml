@@ -13,10 +13,15 @@
   <description>The write-ahead log: contract, commit policies, log files, format, recovery.</description>
 
   <dependencies>
-    <!-- The mmap variants need it; without it they say so and the others work. -->
+    <!-- The mmap variants need these two; without them they say so and the others work. -->
     <dependency>
       <groupId>net.openhft</groupId>
       <artifactId>chronicle-bytes</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>net.openhft</groupId>
+      <artifactId>chronicle-core</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -88,6 +93,10 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
+            <configuration>
+              <!-- With -Dmaven.test.skip the other modules still depend on it, so it is built without classes. -->
+              <skip>${buildOnly}</skip>
+            </configuration>
           </execution>
         </executions>
       </plugin>

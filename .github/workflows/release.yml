@@ -9,12 +9,16 @@ permissions:
   contents: read
 jobs:
   check:
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [scripts, quick, deep, releases, first-commands]
     runs-on: ubuntu-24.04
-    timeout-minutes: 75
+    timeout-minutes: 70
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # a released commit is built too
+          fetch-depth: 0 # released commits are built too
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:
@@ -25,7 +29,7 @@ jobs:
       - name: Run the checks # as root, which installs tools and cuts the power of loop devices
         run: |
           sudo git config --system --add safe.directory "$PWD"
-          sudo env "PATH=$PATH" "ACKMARK_JAVA_HOME=$JAVA_HOME" .ci/run
+          sudo env "PATH=$PATH" "ACKMARK_JAVA_HOME=$JAVA_HOME" .ci/run ${{ matrix.stage }}
 
   release:
     if: github.ref_type == 'tag'

@@ -17,6 +17,14 @@
   <properties>
     <ackmark.unit-tests>any() | none()</ackmark.unit-tests>
     <ackmark.integration-tests>any() | none()</ackmark.integration-tests>
+
+    <aeron.version>1.51.0</aeron.version>
+    <artemis.version>2.57.0</artemis.version>
+    <bookkeeper.version>4.18.2</bookkeeper.version>
+    <chronicle-queue.version>2026.4</chronicle-queue.version>
+    <h2.version>2.5.252</h2.version>
+    <lmdbjava.version>0.9.3</lmdbjava.version>
+    <rocksdb.version>11.8.1</rocksdb.version>
   </properties>
 
   <dependencies>
@@ -30,34 +38,55 @@
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
+      <version>${h2.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.artemis</groupId>
       <artifactId>artemis-journal</artifactId>
+      <version>${artemis.version}</version>
     </dependency>
     <!-- Apache-2.0 -->
     <dependency>
       <groupId>net.openhft</groupId>
       <artifactId>chronicle-queue</artifactId>
+      <version>${chronicle-queue.version}</version>
+      <exclusions>
+        <!-- It reports usage to a server. -->
+        <exclusion>
+          <groupId>net.openhft</groupId>
+          <artifactId>chronicle-analytics</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Apache-2.0 -->
     <dependency>
       <groupId>org.apache.bookkeeper</groupId>
       <artifactId>bookkeeper-server</artifactId>
+      <version>${bookkeeper.version}</version>
+      <exclusions>
+        <!-- It would write to the terminal. -->
+        <exclusion>
+          <groupId>org.apache.logging.log4j</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Apache-2.0; the LMDB inside: OpenLDAP Public License -->
     <dependency>
       <groupId>org.lmdbjava</groupId>
       <artifactId>lmdbjava</artifactId>
+      <version>${lmdbjava.version}</version>
     </dependency>
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
+      <version>${rocksdb.version}</version>
     </dependency>
     <!-- Apache-2.0 -->
     <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-archive</artifactId>
+      <version>${aeron.version}</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -68,6 +97,9 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
       <!-- BookKeeper's classes have annotations that its artifacts don't bring. -->
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -98,6 +130,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>copy-foreign-logs</id>
             <phase>package</phase>
             <goals>
