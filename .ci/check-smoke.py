@@ -11,13 +11,6 @@ import pathlib
 import sys
 import tempfile
 
-# A run may skip these, but only where the probe found that this directory refuses O_DIRECT.
-DIRECT = ("direct", "direct-unsynced", "group-direct")
-VARIANTS = DIRECT + (
-    "memory", "buffered", "sync", "sync-full", "dsync", "group", "async",
-    "mmap", "mmap-sync", "mmap-group", "mmap-async",
-)  # fmt: skip
-
 
 class Wrong(Exception):
     pass
@@ -73,6 +66,13 @@ def direct_refused(run):
     return None if None in reasons else " / ".join(reasons)
 
 
+def planned(run: pathlib.Path) -> list[str]:
+    """The variants of the run's profile."""
+    variants = parse(read(run / "run.json"), "run.json").get("profile", {}).get("variants")
+    require(variants, "run.json: no variants")
+    return [variant["label"] for variant in variants]
+
+
 def check(run):
     """Returns {variant: 'measured' or 'skipped: <reason>'}; raises Wrong."""
     refused = direct_refused(run)
@@ -87,7 +87,7 @@ def check(run):
             reason = entry["skipped"]
             require(is_reason(reason), f"{where}: {variant} is skipped without a reason")
             require("commitsPerSecond" not in entry, f"{where}: {variant} is both skipped and measured")
-            require(variant in DIRECT, f"{where}: {variant} may not be skipped ({reason})")
+            require("direct" in variant, f"{where}: {variant} may not be skipped ({reason})")
             require(refused, f"{where}: {variant} is skipped ({reason}), but the probe used O_DIRECT here")
             outcome = f"skipped: {reason}"
         else:
@@ -96,19 +96,22 @@ def check(run):
             outcome = "measured"
         first = found.setdefault(variant, outcome)
         require(first.startswith(outcome[:7]), f"{where}: {variant} was also {first}")
-    missing = [v for v in VARIANTS if v not in found]
+    missing = [v for v in planned(run) if v not in found]
     require(not missing, f"observations.jsonl: no result for {' '.join(missing)}")
     return found
 
 
 # --- the negative controls
 
+VARIANTS = ("sync", "mmap", "direct", "group-direct")
+
 
 def good_run(run, direct="measured"):
     skip = {"skipped": "EINVAL on open with O_DIRECT"}
     rate = {"commitsPerSecond": 1234.5}
-    lines = [{"variant": v, **(skip if v in DIRECT and direct == "skipped" else rate)} for v in VARIANTS]
+    lines = [{"variant": v, **(skip if "direct" in v and direct == "skipped" else rate)} for v in VARIANTS]
     write_lines(run, lines)
+    (run / "run.json").write_text(json.dumps({"profile": {"variants": [{"label": v} for v in VARIANTS]}}))
     ops = {"sizeBytes": 4096, "opsPerSecond": 900.0}
     of_direct = ops if direct == "measured" else skip
     write_probe(run, [{"method": "fdatasync", **ops}, {"method": "direct-dsync", **of_direct}])
@@ -157,6 +160,7 @@ SKIP = {"commitsPerSecond": ..., "skipped": "no O_DIRECT"}
 SPOILED = {
     **{f"{v} missing": (without(v), f"no result for {v}") for v in VARIANTS},
     "direct missing where O_DIRECT is refused": (without("direct", "skipped"), "no result for direct"),
+    "nothing planned": (text("run.json", "{}"), "no variants"),
     "zero rate": (change("sync", commitsPerSecond=0), "no positive"),
     "negative rate": (change("sync", commitsPerSecond=-1.5), "no positive"),
     "rate NaN": (change("sync", commitsPerSecond=math.nan), "NaN"),

@@ -8,6 +8,7 @@
       <outputDirectory/>
       <includes>
         <include>ackmark</include>
+        <include>benchmarks/drivers/*</include>
       </includes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
@@ -17,8 +18,18 @@
       <outputDirectory/>
       <includes>
         <include>LICENSE</include>
-        <include>THIRD-PARTY.md</include>
         <include>jvm.options</include>
+        <!-- The manual, at the same paths as in a checkout, with the runs and the examples that it refers to. -->
+        <include>*.md</include>
+        <include>benchmarks/docs/**</include>
+        <include>benchmarks/rigs/README.md</include>
+        <include>benchmarks/src/main/kubernetes/*</include>
+        <include>quorum/*.md</include>
+        <include>results/*.md</include>
+        <include>results/ci/*</include>
+        <include>results/recorded/**</include>
+        <include>wal/*.md</include>
+        <include>wal/powerloss/*.md</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

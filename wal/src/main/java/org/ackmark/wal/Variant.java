@@ -19,49 +19,88 @@ import org.ackmark.wal.io.FileMethod;
  * ackmark-wal-mmap}) and JVM flags that open JDK packages to that library. If a requirement is not
  * met, opening the log fails with a message that names the requirement.
  *
- * <p>To add a variant, add a constant to this enum. Compiler errors and test failures then point to
- * most of the code that must change. Also update {@code .ci/check-smoke.py} and the lists in {@code
- * wal/README.md}, which are not checked in this way. For a new commit policy, implement {@code
- * CommitPolicy} and declare the policy's settings in the benchmarks' {@code Knob} class. For a new
- * {@link FileMethod}, add its system calls to {@code PosixDisk} and {@code PosixFile}, and add its
- * crash behaviour to the simulated disk.
+ * <p>To add a variant, add a constant to this enum. CONTRIBUTING.md has the other two steps. For a
+ * new commit policy, implement {@code CommitPolicy} and declare the policy's settings in the
+ * benchmarks' {@code Knob} class. For a new {@link FileMethod}, add its system calls to {@code
+ * PosixDisk} and {@code PosixFile}, and add its crash behaviour to the simulated disk.
  */
 public enum Variant {
   /** No file: shows the highest possible throughput and the cost of the measurement itself. */
-  MEMORY(Policy.NONE, null, Guarantee.NOTHING),
+  MEMORY(Policy.NONE, null, Guarantee.NOTHING, "no file at all"),
   /** Written to the page cache, never synced. */
-  BUFFERED(Policy.NEVER, FileMethod.FDATASYNC, Guarantee.PROCESS_CRASH),
+  BUFFERED(Policy.NEVER, FileMethod.FDATASYNC, Guarantee.PROCESS_CRASH, "written, never synced"),
   /** One {@code fdatasync} for each commit. */
-  SYNC(Policy.PER_COMMIT, FileMethod.FDATASYNC, Guarantee.POWER_LOSS),
+  SYNC(
+      Policy.PER_COMMIT,
+      FileMethod.FDATASYNC,
+      Guarantee.POWER_LOSS,
+      "one fdatasync for each commit"),
   /** One {@code fsync} for each commit. */
-  SYNC_FULL(Policy.PER_COMMIT, FileMethod.FSYNC, Guarantee.POWER_LOSS),
+  SYNC_FULL(Policy.PER_COMMIT, FileMethod.FSYNC, Guarantee.POWER_LOSS, "one fsync for each commit"),
   /** One {@code O_DSYNC} write for each commit. */
-  DSYNC(Policy.PER_COMMIT, FileMethod.DSYNC, Guarantee.POWER_LOSS),
+  DSYNC(
+      Policy.PER_COMMIT,
+      FileMethod.DSYNC,
+      Guarantee.POWER_LOSS,
+      "one O_DSYNC write for each commit"),
   /** One {@code O_DIRECT | O_DSYNC} write for each commit, each to a fresh block. */
-  DIRECT(Policy.PER_COMMIT, FileMethod.DIRECT_DSYNC, Guarantee.POWER_LOSS),
+  DIRECT(
+      Policy.PER_COMMIT,
+      FileMethod.DIRECT_DSYNC,
+      Guarantee.POWER_LOSS,
+      "O_DIRECT and O_DSYNC, one write for each commit"),
   /**
    * {@code O_DIRECT} without a sync. It looks durable but is not, and serves as the negative
    * control. The guarantee given here holds on every file system; on ext4 and xfs over zero-filled
    * blocks the variant survives {@link Guarantee#OS_CRASH}.
    */
-  DIRECT_UNSYNCED(Policy.NEVER, FileMethod.DIRECT, Guarantee.PROCESS_CRASH),
+  DIRECT_UNSYNCED(
+      Policy.NEVER, FileMethod.DIRECT, Guarantee.PROCESS_CRASH, "O_DIRECT writes, never synced"),
   /** One {@code fdatasync} for all waiting commits. */
-  GROUP(Policy.GROUP, FileMethod.FDATASYNC, Guarantee.POWER_LOSS),
+  GROUP(
+      Policy.GROUP,
+      FileMethod.FDATASYNC,
+      Guarantee.POWER_LOSS,
+      "one fdatasync for all waiting commits"),
   /**
    * One {@code O_DIRECT | O_DSYNC} write for each group, acknowledged in LSN order. Several groups
    * are written concurrently when that reduces the measured latency.
    */
-  GROUP_DIRECT(Policy.PIPELINED_GROUP, FileMethod.DIRECT_DSYNC, Guarantee.POWER_LOSS),
+  GROUP_DIRECT(
+      Policy.PIPELINED_GROUP,
+      FileMethod.DIRECT_DSYNC,
+      Guarantee.POWER_LOSS,
+      "O_DIRECT and O_DSYNC, one or several groups"),
   /** Acknowledged when written; {@code fdatasync} at an interval, with a bounded lag. */
-  ASYNC(Policy.INTERVAL, FileMethod.FDATASYNC, Guarantee.PROCESS_CRASH),
+  ASYNC(
+      Policy.INTERVAL,
+      FileMethod.FDATASYNC,
+      Guarantee.PROCESS_CRASH,
+      "written, fdatasync at an interval"),
   /** Written to a memory-mapped file, never synced. */
-  MMAP(Policy.NEVER, FileMethod.MAPPED, Guarantee.PROCESS_CRASH),
+  MMAP(
+      Policy.NEVER,
+      FileMethod.MAPPED,
+      Guarantee.PROCESS_CRASH,
+      "stored into a mapped file, never synced"),
   /** One ranged {@code msync} for each commit. */
-  MMAP_SYNC(Policy.PER_COMMIT, FileMethod.MAPPED, Guarantee.POWER_LOSS),
+  MMAP_SYNC(
+      Policy.PER_COMMIT,
+      FileMethod.MAPPED,
+      Guarantee.POWER_LOSS,
+      "mapped file, one msync for each commit"),
   /** One ranged {@code msync} for all waiting commits. */
-  MMAP_GROUP(Policy.GROUP, FileMethod.MAPPED, Guarantee.POWER_LOSS),
+  MMAP_GROUP(
+      Policy.GROUP,
+      FileMethod.MAPPED,
+      Guarantee.POWER_LOSS,
+      "mapped file, one msync per commit group"),
   /** Acknowledged when stored; ranged {@code msync} at an interval, with a bounded lag. */
-  MMAP_ASYNC(Policy.INTERVAL, FileMethod.MAPPED, Guarantee.PROCESS_CRASH);
+  MMAP_ASYNC(
+      Policy.INTERVAL,
+      FileMethod.MAPPED,
+      Guarantee.PROCESS_CRASH,
+      "mapped file, msync at an interval");
 
   /** The commit policy, which determines when a log syncs. */
   public enum Policy {
@@ -85,11 +124,13 @@ public enum Variant {
   private final Policy policy;
   private final FileMethod fileMethod;
   private final Guarantee guarantee;
+  private final String description;
 
-  Variant(Policy policy, FileMethod fileMethod, Guarantee guarantee) {
+  Variant(Policy policy, FileMethod fileMethod, Guarantee guarantee, String description) {
     this.policy = policy;
     this.fileMethod = fileMethod;
     this.guarantee = guarantee;
+    this.description = description;
   }
 
   /** Returns the commit policy, which determines when the log syncs. */
@@ -114,6 +155,11 @@ public enum Variant {
       case NEVER, INTERVAL -> Level.WRITTEN;
       case PER_COMMIT, GROUP, PIPELINED_GROUP -> Level.SYNCED;
     };
+  }
+
+  /** Returns a short phrase for people that says how the log writes and syncs. */
+  public String description() {
+    return description;
   }
 
   /** The name on the command line, in files and in reports, such as {@code mmap-sync}. */

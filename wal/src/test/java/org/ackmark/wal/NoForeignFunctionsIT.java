@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.ackmark.wal.io.FileMethod;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,8 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Where foreign functions are refused, or those of Linux don't exist, half of the variants work.
  */
 class NoForeignFunctionsIT {
-  private static final List<Variant> WORKING =
-      List.of(Variant.BUFFERED, Variant.SYNC, Variant.SYNC_FULL, Variant.GROUP, Variant.ASYNC);
+  private static final List<FileMethod> WORKING = List.of(FileMethod.FDATASYNC, FileMethod.FSYNC);
 
   @TempDir private Path directory;
 
@@ -37,6 +37,6 @@ class NoForeignFunctionsIT {
     if (variant == Variant.MEMORY) {
       return "held 100";
     }
-    return WORKING.contains(variant) ? "replayed to 100" : "refused";
+    return WORKING.contains(variant.fileMethod()) ? "replayed to 100" : "refused";
   }
 }

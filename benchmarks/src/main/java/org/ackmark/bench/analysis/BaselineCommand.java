@@ -19,6 +19,7 @@ import org.ackmark.results.baseline.BaselineStore;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.text.Wrapping;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -84,14 +85,7 @@ final class BaselineCommand extends CommandGroup {
         description = "Accept this benchmark or variant instead, or 'all'; repeatable.")
     private List<String> named = new ArrayList<>();
 
-    @Option(
-        names = "--margin",
-        paramLabel = "PERCENT",
-        description = "The gate's margin, which decides what fails.")
-    private String margin;
-
-    @Option(names = "--calibration", description = "The gate's calibration file.")
-    private Path calibration;
+    @Mixin private GateMarginOptions gate;
 
     @Override
     protected ExitCode run() {
@@ -99,7 +93,7 @@ final class BaselineCommand extends CommandGroup {
       BaselineStore store = new BaselineStore(folder);
       if (accept) {
         accept(stored, store);
-      } else if (!named.isEmpty() || margin != null || calibration != null) {
+      } else if (!named.isEmpty() || gate.given()) {
         throw new UsageException(
             "--benchmark, --margin and --calibration choose what is accepted; add --accept");
       } else {
@@ -114,8 +108,7 @@ final class BaselineCommand extends CommandGroup {
 
     private void accept(StoredRun stored, BaselineStore store) {
       List<Point> failed =
-          new BaselineGate(store, name, "")
-              .toAccept(stored, new Comparisons(margin, calibration).margins(stored));
+          new BaselineGate(store, name, "").toAccept(stored, gate.comparisons().margins(stored));
       // A removed benchmark is only among those that failed.
       List<Point> known =
           Stream.concat(stored.observations().stream().map(Observation::point), failed.stream())

@@ -19,6 +19,7 @@ import org.ackmark.results.json.JsonText;
 import org.ackmark.results.report.HistoryPage;
 import org.ackmark.results.verdict.Verdict;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -80,20 +81,13 @@ final class HistoryCommand extends ResultCommand {
       description = "Also write an HTML page with a chart for each benchmark to this file.")
   private Path out;
 
-  @Option(
-      names = "--margin",
-      paramLabel = "PERCENT",
-      description = "The gate's margin, which decides what fails.")
-  private String margin;
-
-  @Option(names = "--calibration", description = "The gate's calibration file.")
-  private Path calibration;
+  @Mixin private GateMarginOptions gate;
 
   @Override
   protected ExitCode run() {
     double minChangePercent = minChangePercent();
     Path runs = folder == null ? Checkout.runs() : folder;
-    History all = History.read(runs, metric, new Comparisons(margin, calibration)::margins);
+    History all = History.read(runs, metric, gate.comparisons()::margins);
     List<Annotation> notes = notes(runs);
     notes.forEach(note -> warnOfUnknownVariant(note, all.variants()));
     History history = selected(all).searched(minChangePercent / 100).annotated(notes);

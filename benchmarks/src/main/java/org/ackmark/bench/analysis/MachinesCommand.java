@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "",
-      "Example: ackmark machines results/recorded",
+      "Example: ackmark machines results/runs",
       "         ackmark machines db1=db1.tar.gz db2=db2.zip --prices prices.txt",
       "         ackmark machines db1/ db2/ db3/ --out disks.html",
       "",

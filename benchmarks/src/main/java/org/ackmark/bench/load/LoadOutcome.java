@@ -33,10 +33,12 @@ record LoadOutcome(
   }
 
   /**
-   * Returns whether every variant meets the objective. Inconclusive if a variant was not measured.
+   * Returns whether every variant meets the objective. Inconclusive if a variant was not measured,
+   * or, without an objective, none was.
    */
   Outcome objective() {
-    boolean allTried = plan.slo().isEmpty() || variants.size() == plan.subjects().size();
+    boolean allTried =
+        plan.slo().isEmpty() ? !variants.isEmpty() : variants.size() == plan.subjects().size();
     Outcome ofRest = allTried ? Outcome.MET : Outcome.INCONCLUSIVE;
     return Outcome.ofAll(
         Stream.concat(Stream.of(ofRest), objectives().stream().map(Objective::outcome)));

@@ -78,11 +78,6 @@ public final class Checkout {
     return runs().resolveSibling("calibrations");
   }
 
-  /** Returns the directory of the runs that are committed with the source. */
-  public static Path recorded() {
-    return runs().resolveSibling("recorded");
-  }
-
   public static String version() {
     try (InputStream in = Checkout.class.getResourceAsStream(VERSION_FILE)) {
       Properties properties = new Properties();

@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
             + " acknowledgement levels. Same as ackmark run, but the default profile is quorum.",
     exitCodeList = {
       "0:measured",
+      "3:nothing was measured, because every benchmark was skipped",
       "4:the environment checks (ackmark doctor) blocked the run",
       "5:a benchmark or the command failed",
       "6:a log variant lost more data than its guarantee allows",

@@ -189,6 +189,12 @@ public final class CalibrateCommand extends ResultCommand {
     } catch (IllegalArgumentException e) {
       throw new UsageException(check + ": " + e.getMessage());
     }
+    if (checked.isEmpty()) {
+      throw new UsageException(
+          check
+              + " compares no builds, so it has no verdict to check; specify a run with --against"
+              + " or --handicap");
+    }
     print(json ? JsonText.pretty(checked) : text(checked));
     return ExitCode.OK;
   }

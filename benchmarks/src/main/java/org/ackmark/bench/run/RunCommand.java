@@ -34,6 +34,7 @@ import picocli.CommandLine.Spec;
     description = "Measure each log variant's performance and data loss in simulated power cuts.",
     exitCodeList = {
       "0:measured",
+      "3:nothing was measured, because every benchmark was skipped",
       "4:the environment checks failed (see ackmark doctor)",
       "5:a benchmark or the command failed",
       "6:a log lost more data, or synced less, than its guarantee allows",

@@ -8,6 +8,7 @@ import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.Status;
 import org.ackmark.results.TypedCommand;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.answer.BackgroundComparison;
@@ -85,7 +86,9 @@ record RunOutcome(
         ofReplicas.anyBroken()
             || syncedTooRarely(observations)
             || (crashesSupplied && anyBroken(observations, losses));
-    return broken ? ExitCode.DATA_LOST : code(plan, losses, recorded.run().status());
+    ExitCode code = broken ? ExitCode.DATA_LOST : code(plan, losses, recorded.run().status());
+    boolean nothing = observations.stream().allMatch(it -> it.status() == Status.SKIPPED);
+    return code == ExitCode.OK && nothing ? ExitCode.INCONCLUSIVE : code;
   }
 
   /** Returns the load test that follows a comparison with third-party logs. */

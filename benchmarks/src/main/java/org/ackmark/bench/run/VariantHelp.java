@@ -27,7 +27,7 @@ final class VariantHelp {
     List<String> lines =
         new ArrayList<>(List.of("", "Variants, and what an acknowledged write survives:"));
     for (Variant variant : Variant.values()) {
-      String what = does(variant) + ": " + survived(variant.guarantee());
+      String what = variant.description() + ": " + survived(variant.guarantee());
       lines.add(String.format(Locale.ROOT, "  %-16s%s", variant.label(), what));
     }
     PortableVariants.sentence().ifPresent(only -> add(only, lines));
@@ -55,24 +55,5 @@ final class VariantHelp {
 
   private static String survived(org.ackmark.wal.Guarantee guarantee) {
     return Words.survived(LogSpec.inResults(guarantee));
-  }
-
-  private static String does(Variant variant) {
-    return switch (variant) {
-      case MEMORY -> "no file at all";
-      case BUFFERED -> "written, never synced";
-      case SYNC -> "one fdatasync for each commit";
-      case SYNC_FULL -> "one fsync for each commit";
-      case DSYNC -> "one O_DSYNC write for each commit";
-      case DIRECT -> "O_DIRECT and O_DSYNC, one write for each commit";
-      case DIRECT_UNSYNCED -> "O_DIRECT writes, never synced";
-      case GROUP -> "one fdatasync for all waiting commits";
-      case GROUP_DIRECT -> "O_DIRECT and O_DSYNC, one or several groups";
-      case ASYNC -> "written, fdatasync at an interval";
-      case MMAP -> "stored into a mapped file, never synced";
-      case MMAP_SYNC -> "mapped file, one msync for each commit";
-      case MMAP_GROUP -> "mapped file, one msync per commit group";
-      case MMAP_ASYNC -> "mapped file, msync at an interval";
-    };
   }
 }

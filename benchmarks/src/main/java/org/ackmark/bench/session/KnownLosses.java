@@ -43,9 +43,9 @@ public record KnownLosses(List<Path> folders, List<CrashResult> supplied) {
     this(folders, List.of());
   }
 
-  /** Returns the losses in this machine's runs and in those that come with the source. */
+  /** Returns the losses in this machine's runs. */
   public static KnownLosses stored() {
-    return new KnownLosses(List.of(Checkout.runs(), Checkout.recorded()));
+    return new KnownLosses(List.of(Checkout.runs()));
   }
 
   /** Returns a copy that also knows these results. */

@@ -87,6 +87,7 @@ record BuiltInLog(String name, WalOptions settings, Optional<Replication> replic
     Map<String, Object> all =
         Json.MAPPER.convertValue(settings, new TypeReference<TreeMap<String, Object>>() {});
     all.replace("groupDelayNs", WalOptions.AUTO_DELAY, "auto");
+    all.put(CrashedLog.POLICY, variant().policy().name());
     return Parameters.of(all).without(NOT_KNOBS);
   }
 

@@ -189,7 +189,10 @@ final class DiskCheckCommand extends ResultCommand {
   private ExitCode show(CheckResult result) {
     TableStyle style = terminal.style();
     show(result, quiet ? CheckText.line(result, style) : CheckText.render(result, style));
-    return result.outcome() == null ? ExitCode.OK : ExitCode.of(result.outcome());
+    if (result.outcome() == null) {
+      return result.alone().skipped() == null ? ExitCode.OK : ExitCode.INCONCLUSIVE;
+    }
+    return ExitCode.of(result.outcome());
   }
 
   private ExitCode show(WorkloadResult result) {

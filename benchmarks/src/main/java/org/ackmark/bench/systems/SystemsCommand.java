@@ -1,11 +1,9 @@
 package org.ackmark.bench.systems;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Formerly;
@@ -22,7 +20,6 @@ import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.files.DurableFile;
-import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.systems.MeasuredSetting;
@@ -53,7 +50,8 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:success",
       "2:invalid option or file; readable results are still shown",
-      "3:the crash tester failed a self-test, or could not make a file system",
+      "3:no chosen setting could be measured, or the crash tester failed a self-test or could not"
+          + " make a file system",
       "4:with --cost, the environment checks failed (see ackmark doctor)",
       "130:interrupted; completed measurements are saved"
     },
@@ -164,7 +162,7 @@ public final class SystemsCommand extends ResultCommand {
             ? JsonText.pretty(settings, Redactor.standard())
             : SystemsTable.document(settings).render(terminal.style()));
     if (!json && !MeasuredSystems.in(List.of(folder())).settings(order).containsAll(settings)) {
-      terminal.note("some results were measured on another machine and come from results/recorded");
+      terminal.note("some results come with Ackmark, and were measured on another machine");
     }
     return code == ExitCode.OK && !measured.unreadable().isEmpty() ? ExitCode.USAGE : code;
   }
@@ -237,8 +235,7 @@ public final class SystemsCommand extends ResultCommand {
 
   /** Returns the directories that contain local and bundled measurements. */
   public static List<Path> folders() {
-    List<Path> recorded = RunDirectory.entries(Checkout.recorded(), Files::isDirectory).reversed();
-    return Stream.concat(Stream.of(Checkout.runs().resolve(FOLDER)), recorded.stream()).toList();
+    return List.of(Checkout.runs().resolve(FOLDER), BundledResults.FOLDER);
   }
 
   private ExitCode measure(List<ListedSetting> listed) throws IOException, InterruptedException {
@@ -285,6 +282,21 @@ public final class SystemsCommand extends ResultCommand {
     }
     long endNs = System.nanoTime() + (measureNs == null ? 0 : measureNs);
     List<CrashClass> tried = classes.isEmpty() ? List.of(CrashClass.POWER) : classes;
-    return measurement.losses(tried, types, endNs) ? ExitCode.OK : ExitCode.INCONCLUSIVE;
+    if (!measurement.losses(tried, types, endNs)) {
+      return ExitCode.INCONCLUSIVE;
+    }
+    if (cost && !measurement.hasCosts()) {
+      return nothing("benchmarked; see the reasons above");
+    }
+    if (measureNs != null && !measurement.hasLosses(tried, types)) {
+      return nothing("crash-tested; see any reasons above, or give --measure more time");
+    }
+    return ExitCode.OK;
+  }
+
+  private ExitCode nothing(String what) {
+    terminal.overwrite("");
+    terminal.error("no setting was " + what);
+    return ExitCode.INCONCLUSIVE;
   }
 }

@@ -69,8 +69,8 @@ final class SystemsMeasurement {
         skip(
             setting,
             setting.kind() == ListedSetting.Kind.LOG
-                ? "the log adapter is not loaded; build the third-party adapters with ./ackmark run"
-                    + " peers, or load your own with --log-path"
+                ? "the log adapter is not loaded; build the third-party adapters in a source"
+                    + " checkout with ./ackmark run peers, or load your own with --log-path"
                 : "it is not installed");
       } else {
         versions.put(setting, version.get());
@@ -109,6 +109,24 @@ final class SystemsMeasurement {
         }
       }
     }
+  }
+
+  /** Returns whether any setting that was not skipped has a cost, of this or an earlier call. */
+  boolean hasCosts() {
+    return measured().costs().stream().anyMatch(it -> isLeft(it.title()));
+  }
+
+  /** Like {@link #hasCosts}, for these crashes on these file systems. */
+  boolean hasLosses(List<CrashClass> classes, List<FileSystemType> types) {
+    List<String> names = types.stream().map(FileSystemType::text).toList();
+    return classes.stream()
+        .flatMap(it -> measured().after(it.isFault() ? it : null).stream())
+        .anyMatch(
+            it -> isLeft(it.title()) && names.contains(it.fileSystem()) && !it.runs().isEmpty());
+  }
+
+  private boolean isLeft(String title) {
+    return left.stream().anyMatch(it -> it.title().equals(title));
   }
 
   private boolean hasCostOfAnotherSetup(ListedSetting setting) {

@@ -7,7 +7,9 @@ observation:
   warmUp: 250ms
 log:
   segmentBytes: 16MiB # filled with zeros before each observation
-variants: all
+# Not "all": a new variant would change the profile's hash, by which baselines find their runs.
+variants: [memory, buffered, sync, sync-full, dsync, direct, direct-unsynced, group, group-direct, async,
+           mmap, mmap-sync, mmap-group, mmap-async]
 workloads:
   # Each variant once, with the thread kinds distributed among them.
   - benchmark: commit

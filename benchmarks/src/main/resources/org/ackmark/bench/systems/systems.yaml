@@ -535,7 +535,7 @@ systems:
     source: redis/redis issue 5177, pull request 14349; release notes of 8.4-RC1; zeros appended to a log of 8.8.0
   - text: 'With appendfsync everysec, 7.0.15 did not start after some power cuts on ext4: a rewrite had just begun, and
       the file before the last ended within a command. A second start succeeded.'
-    source: results/recorded/2026-12-26-2core-virtio-league/README.md
+    source: results/DATABASES.md
     evidence: tried
   - text: 'Replication is asynchronous, and min-replicas-to-write (0) only refuses writes beforehand: a failover loses
       what the replica had not received.'
@@ -777,7 +777,7 @@ systems:
   traps:
   - text: After a power cut, the journal of 4.18.2 returned a corrupt, unacknowledged record. The test did not include
       the client's digest check.
-    source: results/recorded/2026-12-26-2core-virtio-league/README.md
+    source: results/DATABASES.md
     evidence: tried
   - text: One writer with one entry outstanding waits out the group time (2 ms) before each sync.
     source: bookie/Journal.java
@@ -1531,7 +1531,7 @@ systems:
   traps:
   - text: After a power cut, the journal of 2.57.0 returned complete but unacknowledged records that followed a gap of
       missing records.
-    source: results/recorded/2026-12-26-2core-virtio-league/README.md
+    source: results/DATABASES.md
     evidence: tried
   - text: 'A lone sender waits for the timer: about 300 messages a second with NIO, whatever the disk can do.'
     source: docs/user-manual/persistence.adoc
@@ -1581,7 +1581,7 @@ systems:
     source: StoreAppender.java
   traps:
   - text: After a power cut 2026.4 returned a record that it had not acknowledged, with zeros in place of a sector.
-    source: results/recorded/2026-12-26-2core-virtio-league/README.md
+    source: results/DATABASES.md
     evidence: tried
   - text: 'sync() does nothing with syncMode NONE and waits for nothing with ASYNC, the default: set SYNC as well.'
     source: MappedBytesStore.java
@@ -1631,7 +1631,7 @@ systems:
     source: RecordingWriter.java
   traps:
   - text: After a power cut, 1.51.0 returned a corrupt, unacknowledged record although checksums were enabled.
-    source: results/recorded/2026-12-26-2core-virtio-league/README.md
+    source: results/DATABASES.md
     evidence: tried
   - text: aeron.archive.catalog.file.sync.level must not be lower than the level of the files, or the archive refuses
       to start.
@@ -1772,13 +1772,13 @@ systems:
     note: 'Meant to be durable, and needs admin rights. But once space in the file is reused, a copy of the file taken right
       after the sync may lack the commit: 87 of 150 did with 2.5.252, and none in a new file.'
     source: org/h2/res/help.csv; mvstore/db/Store.java;
-      results/recorded/2026-12-26-2core-virtio-league/failed/H2Sql.java
+      results/recorded/database-failures/H2Sql.java
     evidence: tried
     lines: [SET WRITE_DELAY 0;, CHECKPOINT SYNC; -- after each commit]
   traps:
   - text: 'MVStore 2.5.252 misses commits after sync() or CHECKPOINT SYNC once it reuses space, which begins after 45 s.
       A kill is enough. The measured power cuts show no loss only because their runs are shorter.'
-    source: results/recorded/2026-12-26-2core-virtio-league/README.md
+    source: results/DATABASES.md
     evidence: tried
   - text: RETENTION_TIME (45 s) assumes that the kernel has written old data by then; lower values risk the database itself
       after a power loss.

@@ -37,9 +37,9 @@ class ExportCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2026-12-31", "2027-01-01"}) // only the later run notes its JVM
-  void shouldNotExportOneJvmAsSeveralForks(String day) throws IOException {
-    String run = "../results/recorded/" + day + "-2core-virtio-tradeoffs";
+  @CsvSource({"1.0.0", "1.1.0"}) // only the later run notes its JVM
+  void shouldNotExportOneJvmAsSeveralForks(String version) throws IOException {
+    String run = "src/test/resources/released/versions/" + version;
     String json = Invocation.of("export", run, "--format", "jmh").out();
 
     assertEquals(

@@ -27,8 +27,13 @@ class MachinesCommandTest {
   }
 
   @Test
-  void shouldShowTheRecordedRunsOfThisProject() throws IOException {
-    Invocation call = Invocation.of("machines", "../results/recorded", "--json");
+  void shouldShowTheRunsOfReleasedVersions() throws IOException {
+    Invocation call =
+        Invocation.of(
+            "machines",
+            "src/test/resources/released/versions/1.0.0",
+            "src/test/resources/released/versions/1.1.0",
+            "--json");
     assertEquals(ExitCode.OK.code(), call.code(), call::err);
     JsonNode disks = new ObjectMapper().readTree(call.out());
     assertTrue(disks.size() >= 2, call::out);
@@ -148,7 +153,11 @@ class MachinesCommandTest {
 
   @Test
   void shouldNotHideTheReplicatedRowsOfARun() {
-    Invocation call = Invocation.of("machines", "../results/recorded");
+    Invocation call =
+        Invocation.of(
+            "machines",
+            "src/test/resources/released/versions/1.0.0",
+            "src/test/resources/released/versions/1.1.0");
     assertTrue(call.out().contains("/s: group 2 of 3, loopback"), call::out);
   }
 }

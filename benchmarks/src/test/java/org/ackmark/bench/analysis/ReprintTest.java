@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ReprintTest {
   private static final Path RELEASED = Path.of("src/test/resources/released");
-  private static final String LEAGUE = "../results/recorded/2026-12-26-2core-virtio-league";
+  private static final String BUNDLED = "src/main/resources/org/ackmark/bench/systems/measured";
 
   @TempDir private Path folder;
 
@@ -100,11 +100,11 @@ class ReprintTest {
 
   @Test
   void shouldNotClearASystemThatIsKnownToLoseCommits() {
-    String h2 = printed("systems", "h2", "--out", LEAGUE);
+    String h2 = printed("systems", "h2", "--out", BUNDLED);
     assertTrue(h2.contains("none!") && h2.contains("45 s"), h2);
-    assertTrue(printed("systems", "h2", "--out", LEAGUE, "--json").contains("45 s"));
-    assertTrue(printed("export", LEAGUE, "--format", "csv").contains("45 s"));
-    assertFalse(printed("systems", "sqlite", "--out", LEAGUE).contains("!"));
+    assertTrue(printed("systems", "h2", "--out", BUNDLED, "--json").contains("45 s"));
+    assertTrue(printed("export", BUNDLED, "--format", "csv").contains("45 s"));
+    assertFalse(printed("systems", "sqlite", "--out", BUNDLED).contains("!"));
   }
 
   private Path startedIn(String year, String name) throws IOException {

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.wal.Variant;
+import org.ackmark.bench.profile.ProfileReader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,7 +72,7 @@ class AckmarkIT {
     Invocation invocation = Invocation.of("run", "smoke", "--dry-run", "--json");
     assertEquals(0, invocation.code(), invocation.err());
     JsonNode tree = new JsonMapper().readTree(invocation.out());
-    assertEquals(Variant.values().length, tree.get("observations").size());
+    assertEquals(ProfileReader.read("smoke").points().size(), tree.get("observations").size());
     assertTrue(tree.get("maxBytes").longValue() > 0);
     assertEquals(there, Files.exists(data));
   }

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,11 +22,7 @@ final class CommandReference {
 
       <!-- Generated from the commands' help by CommandReferenceTest. CONTRIBUTING.md says how. -->
 
-      ```sh
-      ./ackmark run --help
-      ```
-
-      The help of a command has its details and examples. This page summarises each option once,
+      `ackmark COMMAND --help` prints the same text, with examples. This page has each option once,
       under the first command that takes it. Every command but `jmh` also takes `--verbose`,
       which shows details and the stack trace of a failure. The [exit codes](#ackmark) are shared; a
       command lists only those to which it gives a meaning of its own.
@@ -48,9 +43,6 @@ final class CommandReference {
               + "|4 the environment checks (failed )?\\(.*"
               + "|5 (a benchmark or )?the command failed(; --verbose .*)?"
               + "|130 .*");
-
-  private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.) +(?=[A-Z'-])");
-  private static final Pattern DEFAULT = Pattern.compile("\\(default: ([^)]*)\\)");
 
   private CommandReference() {}
 
@@ -75,7 +67,7 @@ final class CommandReference {
 
   private String section(CommandSpec command) {
     StringBuilder text = new StringBuilder("\n## " + command.qualifiedName() + "\n\n");
-    text.append(summary(command.usageMessage().description())).append('\n');
+    text.append(prose(command.usageMessage().description())).append('\n');
     text.append(arguments(command));
     if (command.parent() == null) {
       String sharedCodes = printed(String.join("\n", command.usageMessage().footer())).strip();
@@ -91,7 +83,7 @@ final class CommandReference {
     for (ArgSpec argument :
         Stream.<ArgSpec>concat(command.positionalParameters().stream(), options(command))
             .toList()) {
-      String row = "| `" + name(argument) + "` | " + summary(argument.description()) + " |\n";
+      String row = "| `" + name(argument) + "` | " + prose(argument.description()) + " |\n";
       String whole = name(argument) + " " + prose(argument.description());
       CommandSpec first = firstUse.putIfAbsent(whole, command);
       if (first == null) {
@@ -131,15 +123,6 @@ final class CommandReference {
     String value = argument.arity().max() > 0 ? " " + argument.paramLabel() : "";
     String name = argument instanceof OptionSpec option ? String.join(", ", option.names()) : "";
     return (name + value).strip().replace("|", "\\|");
-  }
-
-  /** Returns the first sentence, and the default if a later sentence has it. */
-  private static String summary(String... description) {
-    List<String> parts = List.of(SENTENCE_END.split(prose(description), 2));
-    Matcher laterDefault = DEFAULT.matcher(parts.size() > 1 ? parts.getLast() : "");
-    return laterDefault.find()
-        ? parts.getFirst() + " Default: " + laterDefault.group(1) + "."
-        : parts.getFirst();
   }
 
   /** Escapes what Markdown would take for a table's border, a tag or emphasis. */

@@ -43,7 +43,7 @@ class CommandReferenceTest {
 
   @Test
   void shouldNoticeANewOptionOfANestedCommand() {
-    String row = "| `--rack NAME` | Takes 5 % of p99\\<2ms \\| more. Default: a. |";
+    String row = "| `--rack NAME` | Takes 5 % of p99\\<2ms \\| more. A detail (default: a). |";
     assertFalse(CommandReference.of(program).contains(row));
     program
         .getSubcommands()

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The example log stands in for a third-party log whose losses are in {@code results/recorded}. */
+/** The example log stands in for a third-party log whose losses come with the program. */
 class ListedLossesIT {
   private static final String AS_RECORDED =
       """

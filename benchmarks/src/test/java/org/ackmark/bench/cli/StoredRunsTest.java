@@ -50,8 +50,9 @@ class StoredRunsTest {
             RELEASED + "losses/logs",
             RELEASED + "losses/systems",
             RECORDED + "2026-12-29-2core-virtio-gate",
-            RECORDED + "2026-12-31-2core-virtio-tradeoffs",
-            RECORDED + "2027-01-01-2core-virtio-tradeoffs"));
+            RELEASED + "versions/63a94d8b",
+            RELEASED + "versions/1.0.0",
+            RELEASED + "versions/1.1.0"));
   }
 
   @Tag("deep")

@@ -3,6 +3,7 @@ package org.ackmark.bench.profile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.ackmark.wal.Variant;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -116,8 +117,8 @@ class BadKeyTest {
         Refusals.of(
             "knob that the variant doesn't read",
             "extends: quick\nvariants:\n  - {variant: sync, group: {maxDelay: 1us}}\n",
-            "3:29: 'group.maxDelay' has no effect on variant 'sync'; it applies to group,"
-                + " group-direct, mmap-group"),
+            "3:29: 'group.maxDelay' has no effect on variant 'sync'; it applies to "
+                + Refusals.variantsWith(Variant.Policy.GROUP, Variant.Policy.PIPELINED_GROUP)),
         Refusals.of(
             "key that the benchmark doesn't read",
             "extends: quick\nworkloads:\n  - {benchmark: recovery, writers: 8}\n",

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.ackmark.wal.Variant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -60,7 +61,8 @@ class BadOverrideTest {
   void overrideOfWhatNoVariantReadsIsRefused() {
     assertEquals(
         "-p async.interval=5ms: 'async.interval' has no effect on the variants of this profile; it"
-            + " applies to async, mmap-async",
+            + " applies to "
+            + Refusals.variantsWith(Variant.Policy.INTERVAL),
         Refusals.messageOf(
             () -> ProfileReader.read("quick", List.of("variants=sync", "async.interval=5ms"))));
   }

@@ -6,7 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.wal.Variant;
 import org.junit.jupiter.params.provider.Arguments;
 
 /** Asserts the whole error message for an invalid profile, including its place. */
@@ -30,5 +34,13 @@ final class Refusals {
 
   static String messageOf(Runnable reading) {
     return assertThrows(UsageException.class, reading::run).getMessage();
+  }
+
+  /** Returns the variants with one of these policies, as a message lists them. */
+  static String variantsWith(Variant.Policy... policies) {
+    return Stream.of(Variant.values())
+        .filter(it -> List.of(policies).contains(it.policy()))
+        .map(Variant::label)
+        .collect(Collectors.joining(", "));
   }
 }

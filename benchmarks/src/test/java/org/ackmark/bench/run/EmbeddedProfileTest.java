@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -22,7 +21,6 @@ import org.ackmark.quorum.ratis.RatisReads;
 import org.ackmark.quorum.ratis.RatisSync;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.wal.Level;
-import org.ackmark.wal.Variant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,10 +140,14 @@ class EmbeddedProfileTest {
   }
 
   @Test
-  void smokeRunsEveryVariantOnceInEveryWayToWait() {
+  void smokeRunsEachStandardVariantOnceInEveryWayToWait() {
     List<Point> points = ProfileReader.read("smoke").points();
     assertEquals(
-        Arrays.stream(Variant.values()).toList(),
+        ProfileReader.read("standard").points().stream()
+            .map(point -> point.log().options().orElseThrow().variant())
+            .distinct()
+            .sorted()
+            .toList(),
         points.stream()
             .map(point -> point.log().options().orElseThrow().variant())
             .sorted()

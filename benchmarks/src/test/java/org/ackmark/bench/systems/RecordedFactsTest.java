@@ -19,10 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares what {@code explain} says with what {@code systems} has recorded. */
 class RecordedFactsTest {
-  private static final String RECORDED = "results/recorded";
-  private static final List<Path> FOLDERS =
-      RunDirectory.entries(Path.of("..", RECORDED), Files::isDirectory);
-  private static final List<SettingLoss> LOSSES = MeasuredSystems.in(FOLDERS).losses();
+  private static final String FINDINGS = "results/DATABASES.md";
+  private static final Path FAILURES = Path.of("../results/recorded/database-failures");
+  private static final List<SettingLoss> LOSSES =
+      MeasuredSystems.in(List.of(BundledResults.FOLDER)).losses();
 
   @TempDir private Path folder;
 
@@ -77,7 +77,7 @@ class RecordedFactsTest {
             .filter(each -> !loss.runs().stream().allMatch(run -> allows(each, run)))
             .map(each -> each.title() + " lost more");
     boolean told =
-        system.traps().stream().anyMatch(trap -> String.valueOf(trap.source()).contains(RECORDED));
+        system.traps().stream().anyMatch(trap -> String.valueOf(trap.source()).contains(FINDINGS));
     return Stream.concat(
             exceeded,
             Stream.of("no trap tells of a finding").filter(_ -> loss.isBeyondDocumented() && !told))
@@ -90,9 +90,7 @@ class RecordedFactsTest {
 
   /** A loss that the lab's runs are too short for is recorded as a program, named by its system. */
   private static Stream<String> programsThatLose(StorageSystem system) {
-    return FOLDERS.stream()
-        .flatMap(
-            each -> RunDirectory.entries(each.resolve("failed"), Files::isRegularFile).stream())
+    return RunDirectory.entries(FAILURES, Files::isRegularFile).stream()
         .map(file -> file.getFileName().toString())
         .filter(name -> name.endsWith(".java") && system.names().anyMatch(name::startsWith));
   }

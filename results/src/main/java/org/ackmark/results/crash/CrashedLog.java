@@ -37,6 +37,9 @@ public record CrashedLog(
   /** The knob of a third-party log under Ackmark's store: whether it keeps all its records. */
   public static final String GROWS = "logGrows";
 
+  /** The setting of an observation that names the commit policy of a built-in log. */
+  public static final String POLICY = "policy";
+
   public CrashedLog {
     Checks.text("variant", variant);
     Checks.present("guarantee", guarantee);

@@ -1,10 +1,12 @@
 package org.ackmark.results.report;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Replication;
+import org.ackmark.results.crash.CrashedLog;
 
 /** Writes the Java statements that open a store with the log and the quorum of a row. */
 public final class JavaLines {
@@ -54,7 +56,7 @@ public final class JavaLines {
       return Optional.empty();
     }
     StringBuilder settings = new StringBuilder();
-    for (var knob : knobs.values().entrySet()) {
+    for (var knob : knobs.without(List.of(CrashedLog.POLICY)).values().entrySet()) {
       String text = knob.getValue().toString().toLowerCase(Locale.ROOT).replace('_', '-');
       if (!DEFAULTS.contains(knob.getKey() + "=" + text)) {
         settings.append(",\n    Map.entry(\"%s\", \"%s\")".formatted(knob.getKey(), text));

@@ -29,7 +29,7 @@ import org.ackmark.results.verdict.Gap;
 final class RowTests {
   static final String TIME_UNTESTED = "the time limit was not tested: run sudo ackmark crash";
 
-  /** Observations do not store a log's policy, so without a test only its name tells. */
+  /** For runs up to version 1.1.0, whose observations store no policy. */
   private static final List<String> WITH_INTERVAL = List.of("async", "mmap-async");
 
   private final Observation observation;
@@ -64,10 +64,18 @@ final class RowTests {
     }
     boolean applies =
         ofStore.isEmpty()
-            ? WITH_INTERVAL.contains(point.variant()) && point.guarantee() != Guarantee.NOTHING
+            ? syncsAtAnInterval() && point.guarantee() != Guarantee.NOTHING
             : ofStore.stream().anyMatch(StoreLoss::bounded);
     return Optional.of(LossBound.of(knob("lagNs"), knob("lagBytes")))
         .filter(it -> applies && it.isLimited());
+  }
+
+  private boolean syncsAtAnInterval() {
+    return observation
+        .knobs()
+        .value(CrashedLog.POLICY)
+        .map("INTERVAL"::equals)
+        .orElse(WITH_INTERVAL.contains(point.variant()));
   }
 
   /** Returns the claim with what the tests say. One that refutes it outweighs all others. */

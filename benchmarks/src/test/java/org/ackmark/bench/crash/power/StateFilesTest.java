@@ -24,6 +24,7 @@ class StateFilesTest {
     Files.writeString(folder.resolve("snapshot"), "four");
 
     String text = StateFiles.describe(folder);
+    Files.delete(folder.resolve("segment-000000000001")); // or JUnit warns of the link
 
     assertTrue(text.startsWith("segment-000000000001 can't be read: "), text);
     assertTrue(text.contains("snapshot: 4 bytes"), text);
