@@ -12,19 +12,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What this module's pages say of tests and files holds: what they name exists, and the table of
- * scenarios and the tests that call themselves one are the same.
+ * What this module's pages say of tests and files holds: what they name exists, and the list of
+ * scenarios has the same IDs as the tests' comments.
  */
 class PagesTest {
   private static final List<Path> SOURCES =
@@ -32,18 +29,16 @@ class PagesTest {
 
   private static final String LOG = "src/main/java/org/ackmark/quorum/log/package-info.java";
 
+  private static final String SCENARIOS =
+      "src/test/java/org/ackmark/quorum/scenarios/package-info.java";
+
   /** {@code `SomeIT`} or {@code `SomeTest.shouldDoIt`}; in Javadoc as code. */
   private static final Pattern MENTION =
       Pattern.compile("(?:`|@code[\\s*]+)(\\w+(?:Test|IT|Contract))(?:\\.(\\w+))?[`}]");
 
   private static final Pattern LINK = Pattern.compile("]\\((?!http)([^)#]+)");
 
-  /** A row of the table. */
-  private static final Pattern ROW = Pattern.compile("(?m)^\\| ([WQX]\\d+) \\|.*$");
-
-  /** A test in a row: its method, and the file that has it. */
-  private static final Pattern TEST =
-      Pattern.compile("\\[`(\\w+)\\.(should\\w+)`]\\(([^)]*/\\1\\.java)\\)");
+  private static final Pattern RULE = Pattern.compile("<li>([WQX]\\d+): ");
 
   /** A comment that begins with the scenarios' ids, and the method that follows. */
   private static final Pattern SCENARIO =
@@ -73,7 +68,7 @@ class PagesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"README.md", LOG, "SCENARIOS.md"})
+  @ValueSource(strings = {"README.md", LOG, SCENARIOS})
   void shouldNameOnlyTestsAndFilesThatExist(String page) {
     String text = read(Path.of(page));
     assertEquals(List.of(), missing(text));
@@ -124,58 +119,28 @@ class PagesTest {
   }
 
   @Test
-  void shouldListEveryScenarioWithItsTestsAndNoOthers() {
-    String page = read(Path.of("SCENARIOS.md"));
-    assertEquals(fromSources(), fromPage(page));
-    assertEquals(ids(), ROW.matcher(page).results().map(row -> row.group(1)).toList());
+  void shouldListEveryTestedScenarioAndNoOthers() {
+    assertEquals(testedIds(), listedIds(read(Path.of(SCENARIOS))));
   }
 
   /** The negative control. */
   @Test
-  void shouldNoticeARowThatNamesTheWrongTestOrFile() {
-    String page = read(Path.of("SCENARIOS.md"));
-    MatchResult first = TEST.matcher(page).results().findFirst().orElseThrow();
-    for (String wrong :
-        List.of(
-            first.group().replace(first.group(2), "shouldNotExist"),
-            first.group().replace("src/test", "src/main"),
-            "")) {
-      assertNotEquals(fromSources(), fromPage(page.replace(first.group(), wrong)), wrong);
-    }
+  void shouldNoticeAMissingOrUntestedRule() {
+    String rules = read(Path.of(SCENARIOS));
+    assertNotEquals(testedIds(), listedIds(rules.replace("<li>W1: ", "")));
+    assertNotEquals(testedIds(), listedIds(rules + "<li>W99: "));
   }
 
-  private static List<String> ids() {
-    return Stream.of(ids("W", 14), ids("Q", 23), ids("X", 6)).flatMap(some -> some).toList();
+  private List<String> testedIds() {
+    return sources.values().stream()
+        .flatMap(text -> SCENARIO.matcher(text).results())
+        .flatMap(test -> Stream.of(test.group(1).split(", ")))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
-  private static Stream<String> ids(String letter, int count) {
-    return IntStream.rangeClosed(1, count).mapToObj(number -> letter + number);
-  }
-
-  /** Each with its scenario, file and method. */
-  private Set<String> fromSources() {
-    Set<String> tests = new TreeSet<>();
-    sources.forEach((file, text) ->
-        SCENARIO
-            .matcher(text)
-            .results()
-            .forEach(test -> {
-              for (String id : test.group(1).split(", ")) {
-                tests.add(id + " " + file + " " + test.group(2));
-              }
-            }));
-    return tests;
-  }
-
-  private static Set<String> fromPage(String page) {
-    Set<String> tests = new TreeSet<>();
-    ROW.matcher(page)
-        .results()
-        .forEach(row ->
-            TEST.matcher(row.group())
-                .results()
-                .forEach(test ->
-                    tests.add(row.group(1) + " " + Path.of(test.group(3)) + " " + test.group(2))));
-    return tests;
+  private static List<String> listedIds(String rules) {
+    return RULE.matcher(rules).results().map(rule -> rule.group(1)).sorted().toList();
   }
 }
