@@ -28,7 +28,8 @@ def reason(skipped: xml.Element) -> str:
 
 def main() -> None:
     found = suites()
-    print(f"The slowest of {len(found)} test classes:")
+    if found:
+        print(f"The slowest of {len(found)} test classes:")
     for suite in sorted(found, key=seconds, reverse=True)[:SLOWEST]:
         print(f"{seconds(suite):7.1f} s  {suite.get('name')}")
     for suite in found:

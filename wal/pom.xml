@@ -6,7 +6,7 @@
   <parent>
     <groupId>org.ackmark</groupId>
     <artifactId>ackmark</artifactId>
-    <version>1.1.0</version>
+    <version>1.2.0</version>
   </parent>
   <artifactId>ackmark-wal</artifactId>
   <name>Ackmark wal</name>
@@ -47,6 +47,11 @@
       </activation>
       <dependencies>
         <!-- An event loop is one of the callers in the contract. -->
+        <dependency>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-common</artifactId>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.netty</groupId>
           <artifactId>netty-transport</artifactId>

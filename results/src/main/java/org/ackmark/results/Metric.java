@@ -78,8 +78,9 @@ public enum Metric {
       new Heading(
           "device/",
           "commit",
-          "Bytes that the kernel wrote to the device, per commit. A lone small commit costs one or"
-              + " two pages of 4 KiB. The journal and the writes of other processes count too.")),
+          "Bytes that the kernel wrote to the device, per commit. A single small commit costs one"
+              + " or two pages of 4 KiB. The journal and the writes of other processes count"
+              + " too.")),
   /** It includes the processes that the measured one has started. */
   CPU_NS_PER_COMMIT(
       "cpuNsPerCommit",

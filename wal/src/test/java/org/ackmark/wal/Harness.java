@@ -383,4 +383,8 @@ public final class Harness {
       released.countDown();
     }
   }
+
+  static Stream<Variant> withInterval() {
+    return Arrays.stream(Variant.values()).filter(v -> v.policy() == Variant.Policy.INTERVAL);
+  }
 }

@@ -9,7 +9,7 @@ import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A log that syncs at an interval holds writers back at the bound of its lag; cuts come there. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -17,7 +17,7 @@ class IntervalCutTest {
   private static final long HOUR_NS = 3_600_000_000_000L;
 
   @ParameterizedTest
-  @EnumSource(names = {"ASYNC", "MMAP_ASYNC"})
+  @MethodSource("org.ackmark.wal.Harness#withInterval")
   void shouldFailAWriterAtTheBoundWhoseRecordIsCutOff(Variant variant) throws Exception {
     SimDisk disk = new SimDisk("sim");
     Wal wal = Wal.open(disk, Harness.small(variant).withInterval(HOUR_NS, HOUR_NS, 1000));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A log that syncs at an interval keeps that interval, and its bounds of time and bytes. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -43,7 +43,7 @@ class IntervalKnobTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"ASYNC", "MMAP_ASYNC"})
+  @MethodSource("org.ackmark.wal.Harness#withInterval")
   void shouldSyncAtTheIntervalAndNotBefore(Variant variant) throws Exception {
     wal = QuietLog.open(disk, Harness.lazy(variant));
     Trace trace = Trace.of(disk);
@@ -58,7 +58,7 @@ class IntervalKnobTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"ASYNC", "MMAP_ASYNC"})
+  @MethodSource("org.ackmark.wal.Harness#withInterval")
   void shouldSyncWhatWasBeingWrittenWhenTheIntervalEnded(Variant variant) throws Exception {
     wal = QuietLog.open(disk, Harness.small(variant).withInterval(1_000_000, HOUR_NS, 1 << 30));
     Hold hold = Hold.of(Kind.WRITE);
@@ -73,7 +73,7 @@ class IntervalKnobTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"ASYNC", "MMAP_ASYNC"})
+  @MethodSource("org.ackmark.wal.Harness#withInterval")
   void shouldLetWritersWaitWhenTheOldestUnsyncedIsTooOld(Variant variant) throws Exception {
     wal = QuietLog.open(disk, Harness.small(variant).withInterval(1_000_000, 1_000_000, 1 << 30));
     Hold hold = Hold.of(Kind.SYNC);
@@ -92,7 +92,7 @@ class IntervalKnobTest {
 
   /** The kernel may hold a thread up in a write for long, when too many pages are dirty. */
   @ParameterizedTest
-  @EnumSource(names = {"ASYNC", "MMAP_ASYNC"})
+  @MethodSource("org.ackmark.wal.Harness#withInterval")
   @Tag("deep")
   void shouldAcknowledgeNothingThatGotTooLateWhileItWasWritten(Variant variant) throws Exception {
     long lagNs = 2_000_000_000L;
@@ -118,7 +118,7 @@ class IntervalKnobTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"ASYNC", "MMAP_ASYNC"})
+  @MethodSource("org.ackmark.wal.Harness#withInterval")
   void shouldAcknowledgeARecordBeyondTheBoundOnceItIsSynced(Variant variant) throws Exception {
     wal = QuietLog.open(disk, Harness.lazy(variant).withInterval(HOUR_NS, HOUR_NS, 4 << 10));
     commitOneByOne(1);
@@ -134,7 +134,7 @@ class IntervalKnobTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"ASYNC", "MMAP_ASYNC"})
+  @MethodSource("org.ackmark.wal.Harness#withInterval")
   void shouldCountNothingAgainstTheBoundThatAnotherCallerSynced(Variant variant) throws Exception {
     wal = QuietLog.open(disk, Harness.lazy(variant).withInterval(HOUR_NS, HOUR_NS, 16 << 10));
     for (int i = 0; i < 40; i++) {
@@ -145,7 +145,7 @@ class IntervalKnobTest {
 
   /** W14: the window of what is acknowledged and not durable is bounded, and the bound holds. */
   @ParameterizedTest
-  @EnumSource(names = {"ASYNC", "MMAP_ASYNC"})
+  @MethodSource("org.ackmark.wal.Harness#withInterval")
   void shouldNeverAcknowledgeMoreUnsyncedBytesThanTheBound(Variant variant) throws Exception {
     wal =
         QuietLog.open(

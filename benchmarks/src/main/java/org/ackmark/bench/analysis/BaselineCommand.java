@@ -75,8 +75,8 @@ final class BaselineCommand extends CommandGroup {
     @Option(
         names = "--accept",
         description =
-            "Make this run the new level of the benchmarks that fail in it. Without this option, a"
-                + " run never lowers a level.")
+            "Make this run the new reference of the benchmarks that fail in it. Without this"
+                + " option, a run never lowers a reference.")
     private boolean accept;
 
     @Option(
@@ -125,7 +125,7 @@ final class BaselineCommand extends CommandGroup {
       Path copy = store.accept(stored, name, points);
       String count =
           points.isEmpty() ? "all benchmarks" : Quantities.count(points.size(), "benchmark");
-      terminal.out().println("Accepted as the new level of " + count + ": " + copy);
+      terminal.out().println("Accepted as the new reference of " + count + ": " + copy);
       points.forEach(it -> terminal.out().println("  " + Wrapping.oneLine(it.title())));
       failed.stream()
           .filter(it -> !points.isEmpty() && !points.contains(it))

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
       "",
       "If one run measured both builds (run --against), their results are paired by measurement"
           + " block. For runs made at different times, a verdict requires several base runs from"
-          + " several days. With fewer than 3 forks, results of JMH fail only on large losses."
+          + " several days. With fewer than 3 forks, results of JMH fail only on large slowdowns."
     })
 final class CompareCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;

@@ -25,8 +25,8 @@ public final class ComparisonOptions {
       names = "--margin",
       paramLabel = "PERCENT",
       description =
-          "Largest loss to tolerate, such as 5%%, which allows a factor of 1.05 (default: the run's"
-              + " own margin, a calibrated one, or else 10%%).")
+          "Largest slowdown to tolerate, such as 5%%, which allows a factor of 1.05 (default: the"
+              + " run's own margin, a calibrated one, or else 10%%).")
   private String margin;
 
   @Option(

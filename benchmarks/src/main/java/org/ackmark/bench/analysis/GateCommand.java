@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
       "Under GitHub Actions the result is also shown as annotations and in the step's summary.",
       "",
       "Fail the build on exit codes 1, 2, 5 and 6. Exit code 3 does not rule out a regression, so"
-          + " the example jobs fail a pull request on it, but not a night."
+          + " the example jobs fail a pull request on it, but not a nightly run."
     })
 final class GateCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;

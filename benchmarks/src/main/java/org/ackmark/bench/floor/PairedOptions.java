@@ -145,7 +145,7 @@ final class PairedOptions {
     terminal
         .err()
         .println(
-            "warming up, then measuring the log and raw writes in turn (--pairs "
+            "warming up, then measuring the log and raw writes interleaved (--pairs "
                 + pairs
                 + "): about "
                 + seconds

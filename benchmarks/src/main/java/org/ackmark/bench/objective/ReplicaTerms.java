@@ -262,7 +262,7 @@ public record ReplicaTerms(
               + " unsynced records, and the next leader could lose acknowledged records.");
     } else if (failures == Failures.ONE && writes() == n) {
       notes.add(
-          "No machine may stay away: each write and each start of a leader needs all replicas.");
+          "No machine may stay down: each write and each start of a leader needs all replicas.");
     } else if (failures == Failures.ONE && !synced) {
       notes.add(
           "A machine that restarts without its unsynced records must catch up before another"

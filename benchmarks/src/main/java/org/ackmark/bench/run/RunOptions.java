@@ -86,7 +86,7 @@ abstract class RunOptions extends RecordingCommand {
       names = "--margin",
       paramLabel = "PERCENT",
       description =
-          "With two builds, the largest loss to tolerate (default: a calibrated margin, or else"
+          "With two builds, the largest slowdown to tolerate (default: a calibrated margin, or else"
               + " 10%%).")
   String margin;
 
@@ -108,7 +108,7 @@ abstract class RunOptions extends RecordingCommand {
     List<CrashResult> supplied = crashes.results();
     if (!supplied.isEmpty() && (against != null || !handicaps.isEmpty())) {
       throw new UsageException(
-          "a run of several builds shows no losses; pass --crashes to ackmark gate instead");
+          "a run of several builds shows no data loss; pass --crashes to ackmark gate instead");
     }
     return supplied;
   }

@@ -205,8 +205,8 @@ record RunPlan(
   private static void requirePlayable(Scenario scenario, Limits limits, List<RunArm> arms) {
     if (scenario.background() != null && !arms.isEmpty()) {
       throw new UsageException(
-          "compared builds take turns that are too short for bursts of background I/O; omit"
-              + " 'background', or gate against a baseline");
+          "compared builds are interleaved in time slices that are too short for bursts of"
+              + " background I/O; omit 'background', or gate against a baseline");
     }
     if (!scenario.parameters().isEmpty() && arms.stream().anyMatch(arm -> arm.against() != null)) {
       throw new UsageException(
@@ -334,7 +334,7 @@ record RunPlan(
               + " or more");
     }
     if (!arms.isEmpty() && (profile.rehearsalNs() > 0 || paysWriteBack())) {
-      notes.add("compared builds take short turns, so their rates may not last");
+      notes.add("compared builds are interleaved, so their throughput may not be sustainable");
     }
     if (profile.rehearsalNs() > 0 && reuse().rehearsalNs() == 0) {
       notes.add(

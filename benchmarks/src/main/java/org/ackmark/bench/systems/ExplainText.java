@@ -91,7 +91,7 @@ final class ExplainText {
       field("also for", whole ? "" : String.join(", ", setting.also()));
       field("survives", setting.worth());
       field("syncs", setting.timing());
-      field("copies", setting.replication());
+      field("replicas", setting.replication());
       field("costs as", cost(setting, here.get(setting.variant())));
       measured.stream()
           .filter(each -> setting.isPartOf(each.setting()))
@@ -154,7 +154,7 @@ final class ExplainText {
     here.values().forEach(each -> runs.add(each.run()));
     if (!runs.isEmpty()) {
       out.paragraph(
-          "Figures marked 'Here' were measured on this disk in " + String.join(", ", runs) + ".");
+          "Results marked 'Here' were measured on this disk in " + String.join(", ", runs) + ".");
     }
     TreeSet<String> missing = new TreeSet<>();
     settings.forEach(setting -> missing.add(setting.variant()));

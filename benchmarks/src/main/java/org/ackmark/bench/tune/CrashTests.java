@@ -67,7 +67,7 @@ record CrashTests(Losses logs, List<StoreLoss> stores, Function<LogSpec, Measure
     List<MeasuredLoad> load = List.of(loads.apply(candidate.log()));
     return Coverage.of(logs.rows(candidate.log().name()).toList())
         .filter(_ -> stores == null)
-        .map(it -> candidate.title() + " was crashed with " + CoverageText.of(it, load) + ".");
+        .map(it -> candidate.title() + " was crash-tested with " + CoverageText.of(it, load) + ".");
   }
 
   /** Returns the evidence for a setting's losses. Too few crash states are no evidence. */
@@ -75,7 +75,7 @@ record CrashTests(Losses logs, List<StoreLoss> stores, Function<LogSpec, Measure
     if (candidate.hasUnsyncedReplicas()) {
       return confirmation(candidate, crash)
           .filter(_ -> ofStore(candidate).anyMatch(StoreLoss::bounded))
-          .orElse("promised by copies that are not synced");
+          .orElse("guaranteed by replicas that do not sync");
     }
     return logs.under(loads.apply(candidate.log()))
         .of(candidate.log().name())

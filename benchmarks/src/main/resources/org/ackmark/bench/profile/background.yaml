@@ -1,4 +1,4 @@
-description: Commits alone and beside a checkpoint; with --background-dir, whether a second disk pays.
+description: Commits with and without a checkpoint on the same disk; with --background-dir, whether a second disk helps.
 blocks: 3
 observation:
   time: 4s # two bursts

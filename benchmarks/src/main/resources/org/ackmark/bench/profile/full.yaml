@@ -1,4 +1,4 @@
-description: The standard profile plus further parameters, varied one at a time, in six blocks; about two and a half hours, up to 2 TB written.
+description: The standard profile plus further parameters, varied one at a time, in six blocks.
 extends: standard
 blocks: 6
 workloads:

@@ -1,4 +1,4 @@
-description: Every variant at 1, 8, 64 and 256 writers in twelve blocks; about 75 minutes.
+description: Every variant at 1, 8, 64 and 256 writers in twelve blocks.
 blocks: 12
 observation:
   time: 3s

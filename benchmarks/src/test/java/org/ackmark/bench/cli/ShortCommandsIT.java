@@ -119,4 +119,13 @@ class ShortCommandsIT {
   private Path path(String name) {
     return folder.path().resolve(name);
   }
+
+  @Test
+  void shouldNotPassIfEveryBenchmarkOfJmhFails() throws Exception {
+    Process jmh = Program.start(arguments("jmh LogBenchmark.commit -p variant=nosuch -f 0"));
+    String output = Program.rest(jmh);
+
+    assertEquals(1, jmh.waitFor(), output);
+    assertTrue(output.contains("every benchmark failed"), output);
+  }
 }

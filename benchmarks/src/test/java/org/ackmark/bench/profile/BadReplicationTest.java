@@ -65,7 +65,7 @@ class BadReplicationTest {
             "variants: [sync]\n"
                 + "workloads: [{benchmark: store-put, quorum: 3/2/2, protocol: ratis, placement:"
                 + " processes, delay: 1ms}]\n",
-            "2:36: 'quorum' has delay or loss, which protocol 'ratis' does not support"),
+            "2:36: 'quorum' has delay or message loss, which protocol 'ratis' does not support"),
         Refusals.of(
             "reads of Ratis' where nothing is read",
             "variants: [sync]\n"

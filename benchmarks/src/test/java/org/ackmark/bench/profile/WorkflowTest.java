@@ -61,6 +61,7 @@ class WorkflowTest {
     assertTrue(text("watch").contains("/opt/" + name + "-linux"), name);
     assertTrue(Files.readString(Path.of("src/main/my-log/ackmark-ci")).contains(name + "}"), name);
     assertTrue(Files.readString(Path.of("../wal/README.md")).contains(name + "-libraries"), name);
+    assertTrue(Files.readString(Path.of("docs/install.md")).contains(name), name);
   }
 
   @Test

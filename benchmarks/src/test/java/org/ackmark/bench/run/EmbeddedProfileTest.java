@@ -202,7 +202,7 @@ class EmbeddedProfileTest {
             .findValuesAsText("primaryMetric"));
   }
 
-  private static Estimate estimate(String name) {
+  static Estimate estimate(String name) {
     Profile profile = ProfileReader.read(name);
     Schedule schedule = Schedule.of(profile, 1);
     return Estimate.of(

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.File;
 import java.util.List;
 import org.ackmark.bench.cli.Program;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** JMH's own command line. */
+@Tag("alone") // JMH takes a lock for the whole machine
 class JmhByHandIT {
   @ParameterizedTest
   @CsvSource({

@@ -154,7 +154,7 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
     if (isNoWorse(beside, alone)) {
       return new SeparateDisk(
           Conclusion.DOES_NOT_PAY,
-          "A separate disk does not pay: " + Statistic.P99.harm(alone, beside) + ".");
+          "A separate disk does not help: " + Statistic.P99.harm(alone, beside) + ".");
     }
     if (second == null || !isNoWorse(beside, second)) {
       return inconclusive(new Gap("the measurements differ too much among themselves", AGAIN));
@@ -167,7 +167,7 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
     }
     return new SeparateDisk(
         Conclusion.DOES_NOT_PAY,
-        "This second disk does not pay: p99 is %s with the background I/O there, %s beside it and %s alone, so the disks may share a controller, a quota or the CPUs."
+        "This second disk does not help: p99 is %s with the background I/O there, %s beside it and %s alone, so the disks may share a controller, a quota or the CPUs."
             .formatted(
                 Statistic.P99.of(second), Statistic.P99.of(beside), Statistic.P99.of(alone)));
   }
@@ -184,7 +184,7 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
       Statistic by, BackgroundBlocks alone, BackgroundBlocks beside, BackgroundBlocks second) {
     return new SeparateDisk(
         Conclusion.PAYS,
-        "The second disk pays: %s is %s beside the background I/O, %s with it on the second disk, and %s alone."
+        "The second disk helps: %s is %s beside the background I/O, %s with it on the second disk, and %s alone."
             .formatted(by.words, by.of(beside), by.of(second), by.of(alone)));
   }
 

@@ -122,7 +122,7 @@ public record BaselineGate(BaselineStore store, String name, String options) {
     List<String> notes = new ArrayList<>(forks.notes());
     notes.add(
         "the reference is only one run: measure its commit again to see whether it was lucky");
-    notes.add("to accept this run as the new level: " + acceptance(run));
+    notes.add("to accept this run as the new reference: " + acceptance(run));
     return forks.withNotes(notes);
   }
 
@@ -155,8 +155,8 @@ public record BaselineGate(BaselineStore store, String name, String options) {
             || change(baseline, run) != null;
     String advice =
         keepsLevel
-            ? "which keeps its level unless you accept this one: " + acceptance(run)
-            : "whose first run may have been lucky; to insist on its level: "
+            ? "which keeps its reference unless you accept this one: " + acceptance(run)
+            : "whose first run may have been lucky; to insist on its speed: "
                 + acceptance(baseline.runs().getFirst())
                 + " --benchmark all";
     return compared(baseline, run, margins).judged().stream()

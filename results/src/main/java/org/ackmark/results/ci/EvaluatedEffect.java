@@ -92,7 +92,7 @@ record EvaluatedEffect(Comparison comparison, Effect effect) {
         comparison.design() == Design.SESSIONS
             && limit != null
             && limit >= effect.marginPercent() + 0.5;
-    return wider ? "noise can hide a loss of up to " + Quantities.percent(limit) : null;
+    return wider ? "noise can hide a slowdown of up to " + Quantities.percent(limit) : null;
   }
 
   private boolean vetoed() {

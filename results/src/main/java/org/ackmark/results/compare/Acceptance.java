@@ -6,7 +6,7 @@ import org.ackmark.results.Point;
 import org.ackmark.results.PointName;
 
 /**
- * A person's decision that a run is the new level.
+ * A person's decision that a run is the new reference.
  *
  * @param run its index in the series
  * @param benchmarks their {@link PointName}s; empty for all, as version 1.0.0 accepted them

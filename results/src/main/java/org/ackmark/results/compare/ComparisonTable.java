@@ -131,7 +131,7 @@ public final class ComparisonTable {
             .map(e -> EffectCells.title(e) + " " + Quantities.percent(e.detectablePercent()))
             .toList();
     if (comparison.design() == Design.SESSIONS) {
-      return "the smallest loss that this noise shows: " + String.join(", ", parts);
+      return "the smallest slowdown that this noise shows: " + String.join(", ", parts);
     }
     return String.format(
         Locale.ROOT,
@@ -171,7 +171,7 @@ public final class ComparisonTable {
       case IMPROVED -> "IMPROVED: " + named(ChangeKind.IMPROVED);
       case SAME ->
           judged.stream().anyMatch(Effect::mayExceedMargin)
-              ? "SAME: no lasting loss beyond the margins that the noise allows"
+              ? "SAME: no lasting slowdown beyond the margins that the noise allows"
               : "SAME: no primary metric is worse by more than its margin";
       case INCONCLUSIVE -> {
         String named = named(ChangeKind.INCONCLUSIVE);

@@ -7,7 +7,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
  * The noise of benchmarks that have too few forks to show their own. Values are natural logarithms.
- * The constants come from public measurements, as other-results.md describes. Immutable.
+ * The constants come from public measurements, as method.md describes. Immutable.
  */
 final class ForkNoise {
   private static final TDistribution SHAPE = TDistribution.of(4);

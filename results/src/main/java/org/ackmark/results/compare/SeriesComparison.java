@@ -103,7 +103,7 @@ public final class SeriesComparison {
     boolean acceptable =
         judged.stream().anyMatch(e -> e.verdict() == ChangeKind.REGRESSED || e.failure() != null);
     if (acceptable && candidate.failure().isEmpty()) {
-      notes.add("to accept this run as the new level of what failed: " + acceptance);
+      notes.add("to accept this run as the new reference of what failed: " + acceptance);
     }
     return sessions.withVerdict(judged, this::secondary, notes);
   }
@@ -177,7 +177,7 @@ public final class SeriesComparison {
       return "worse than usual, but the next runs must confirm it: promote this one";
     }
     return e.margin().isGiven() && e.change(1) == ChangeKind.INCONCLUSIVE
-        ? "a loss beyond the margin of %s is neither shown nor ruled out"
+        ? "a slowdown beyond the margin of %s is neither shown nor ruled out"
             .formatted(Margin.range(e.margin().percent()))
         : null;
   }

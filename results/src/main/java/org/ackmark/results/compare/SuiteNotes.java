@@ -17,7 +17,10 @@ final class SuiteNotes {
 
   private SuiteNotes() {}
 
-  /** Says how many benchmarks are guarded at their margin, and names the others, worst first. */
+  /**
+   * Says how many benchmarks are checked at a limit of their margin, and names the others, worst
+   * first.
+   */
   static String guarded(List<Effect> judged) {
     List<Effect> known = judged.stream().filter(it -> it.detectablePercent() != null).toList();
     List<String> wider =
@@ -31,12 +34,12 @@ final class SuiteNotes {
         margins.size() == 1
             ? Quantities.percent(margins.iterator().next()).replace(".0 ", " ")
             : "their margins";
-    return "%s of %s guarded at %s"
+    return "%s of %s checked at a limit of %s"
             .formatted(
                 known.size() - wider.size(), Quantities.count(judged.size(), "benchmark"), margin)
         + (wider.isEmpty()
             ? ""
-            : "; noise widens the margin of " + Phrases.first(MAX_NAMED, ", ", wider));
+            : "; noise widens the limit of " + Phrases.first(MAX_NAMED, ", ", wider));
   }
 
   /**

@@ -59,11 +59,11 @@ public record MeasuredLoad(boolean thirdParty, ThreadKind threads, int inFlight,
             " and ",
             inFlight <= tested.maxInFlight()
                 ? ""
-                : "up to %s in flight (crashed with %s)"
+                : "up to %s in flight (crash-tested with %s)"
                     .formatted(Quantities.number(inFlight), tested.maxInFlight()),
             bytes <= tested.maxRecordBytes()
                 ? ""
-                : "records of %s (crashed with %s)"
+                : "records of %s (crash-tested with %s)"
                     .formatted(Quantities.size(bytes), Quantities.size(tested.maxRecordBytes())));
     return more.isEmpty() ? Optional.empty() : Optional.of("was measured with " + more);
   }

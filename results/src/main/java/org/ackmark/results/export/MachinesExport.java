@@ -24,6 +24,9 @@ public final class MachinesExport {
       Map<String, Object> fields = new LinkedHashMap<>();
       for (DiskColumn column : DiskColumn.recorded()) {
         Object value = column.value(disk);
+        if (column == DiskColumn.VERDICT && Machines.NO_DIFFERENCE.equals(value)) {
+          value = "not told apart"; // released scripts compare with this value
+        }
         if (value != null) {
           fields.put(column.field(), value);
         }

@@ -18,6 +18,7 @@ import org.ackmark.results.summary.Groups;
  */
 public record Machines(List<Group> groups) {
   private static final String OF_FASTEST = " of fastest";
+  public static final String NO_DIFFERENCE = "no significant difference";
 
   /**
    * Disks that can be ranked against each other.
@@ -139,7 +140,7 @@ public record Machines(List<Group> groups) {
     long percent = Math.round(100 * own.commitsPerSecond() / best.commitsPerSecond());
     return best.contender().leadsUnpaired(own.contender())
         ? (percent == 0 ? "<1" : percent) + " %" + OF_FASTEST
-        : "not told apart";
+        : NO_DIFFERENCE;
   }
 
   private static List<String> remarks(MeasuredDisk disk, String usualVersion) {

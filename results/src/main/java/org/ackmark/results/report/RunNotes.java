@@ -88,7 +88,7 @@ record RunNotes(RunView view) {
     if (view.points().stream()
         .map(point -> point.summary().mark())
         .anyMatch(mark -> mark == Status.DISTURBED || mark == Status.FAILED)) {
-      sentences.add("Some figures are unreliable: " + statuses());
+      sentences.add("Some results are unreliable: " + statuses());
     }
     sentences.addAll(misleading());
     return sentences;
@@ -99,7 +99,7 @@ record RunNotes(RunView view) {
     List<String> sentences = new ArrayList<>();
     warnings().stream()
         .filter(finding -> finding.severity() == Finding.Severity.REFUSAL)
-        .forEach(finding -> sentences.add("The figures may mislead: " + finding.title() + "."));
+        .forEach(finding -> sentences.add("The results may mislead: " + finding.title() + "."));
     if (view.losses().syncsDropped()) {
       sentences.add(Words.sentence(LossLabels.SYNCS_DROPPED) + ".");
     }

@@ -38,7 +38,7 @@ public record RunSections(
 
   /** The sections in their order. */
   public enum Topic implements Labelled {
-    TABLES("All figures"),
+    TABLES("All results"),
     RIVALS("Third-party logs"),
     STORES(StoreRace.TITLE),
     ENGINES("Third-party replicated stores"),

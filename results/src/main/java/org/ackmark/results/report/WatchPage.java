@@ -132,7 +132,7 @@ final class WatchPage {
     Html.fact(facts, "Lost events", Quantities.number(result.lostEvents()));
     Html.fact(facts, "Kernel", result.kernel());
     Html.fact(facts, "Ackmark", result.toolVersion());
-    Html.fact(facts, "All figures", WatchResult.FILE);
+    Html.fact(facts, "All results", WatchResult.FILE);
     return PageFrame.footer(facts);
   }
 }

@@ -9,8 +9,8 @@ import org.ackmark.results.Quartiles;
 
 /**
  * Decides which benchmarks of a suite have lost speed. Real noise has outliers and second speeds,
- * so the rule uses no p value. Its constants were fitted to the histories and simulations in
- * FIGURES.md. Immutable.
+ * so the rule uses no p value. Its constants were fitted to the simulations of {@code
+ * SuiteNightsTest} and to the public histories that {@code RealNightsTest} names. Immutable.
  */
 public final class NightlyRule {
   /** The limit of a lone benchmark with a long history, in deviations. */

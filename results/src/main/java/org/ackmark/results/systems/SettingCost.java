@@ -39,7 +39,7 @@ public record SettingCost(
     Checks.present("latency", latency);
   }
 
-  String title() {
+  public String title() {
     return system + " " + setting;
   }
 }

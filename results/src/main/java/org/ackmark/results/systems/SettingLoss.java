@@ -86,7 +86,7 @@ public record SettingLoss(
         .build();
   }
 
-  String title() {
+  public String title() {
     return system + " " + setting;
   }
 

@@ -66,7 +66,7 @@ record LoadLayout(List<Tradeoff> all) implements RowLayout {
 
   @Override
   public Optional<String> ratioKey() {
-    return Optional.of("ratio: throughput relative to the first row, compared round by round.")
+    return Optional.of("ratio: throughput relative to the first row, compared block by block.")
         .filter(_ -> all.stream().anyMatch(TableKey::isPut));
   }
 }

@@ -80,7 +80,8 @@ public final class MachineNotes {
               + " directory that is not mounted noexec.");
     }
     named(rows, MachineNotes::grows, rows.size())
-        .ifPresent(names -> notes.add("The log grows, and pays for no cleaning: " + names + "."));
+        .ifPresent(
+            names -> notes.add("The log grows, and never deletes old records: " + names + "."));
     notes.addAll(
         ShardNotes.of(
             rows.stream().flatMap(row -> Summary.used(row.observations()).stream()).toList()));

@@ -119,7 +119,7 @@ public record ResultTable(List<Tradeoffs> tradeoffs, Optional<Sweep> sweep, bool
     terms.put(
         "power loss",
         "What is lost if all machines lose power at once. A bound is the log's configured limit, in"
-            + " time and in commits. An unbounded log never syncs by itself.");
+            + " time and in commits. An unbounded log can lose any amount.");
     terms.put(
         "machines may fail",
         "How many may stay down or reboot at once while nothing is lost and a leader can start."

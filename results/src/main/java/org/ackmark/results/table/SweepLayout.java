@@ -159,6 +159,6 @@ final class SweepLayout implements RowLayout {
     return Optional.of(
         sweep.axisName().equals(Fault.PARAMETER)
             ? "ratio: throughput during the fault, relative to that before it."
-            : "ratio: throughput relative to the same log's first row, compared round by round.");
+            : "ratio: throughput relative to the same log's first row, compared block by block.");
   }
 }

@@ -146,7 +146,7 @@ class BackgroundComparisonTest {
         compared("10 10 10", "80 90 70", "10 12 11", Disks.SEPARATE, null);
     String text =
         BackgroundComparison.document(List.of(comparison)).render(TableStyle.plain().withWidth(80));
-    assertTrue(text.contains("The second disk pays: p99 is 80.0 ms beside"), text);
+    assertTrue(text.contains("The second disk helps: p99 is 80.0 ms beside"), text);
     assertTrue(text.contains("reached only 25 % of 4 MiB/s"), text);
     assertTrue(text.lines().allMatch(line -> line.length() <= 80), text);
     assertTrue(JsonText.pretty(comparison).contains("\"pays\""));

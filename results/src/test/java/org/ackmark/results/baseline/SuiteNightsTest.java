@@ -118,7 +118,9 @@ class SuiteNightsTest {
     Job job = new Job(0, Noise.UNEQUAL, 25);
     String said = job.night(1, 10).notes().getLast();
     assertTrue(
-        said.matches("\\d\\d? of 100 benchmarks guarded at 10 %; noise widens the margin of S.b.*"),
+        said.matches(
+            "\\d\\d? of 100 benchmarks checked at a limit of 10 %; noise widens the limit of"
+                + " S.b.*"),
         said);
     assertTrue(job.passing(10) >= 7);
     job.given = true;

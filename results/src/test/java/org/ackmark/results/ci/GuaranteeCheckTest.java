@@ -271,7 +271,7 @@ class GuaranteeCheckTest {
             .sentence()
             .endsWith(
                 "no roll to a new file was seen in 200 MiB; it was measured with up to 64 in flight"
-                    + " (crashed with 8) and records of 256 B (crashed with 128 B)"),
+                    + " (crash-tested with 8) and records of 256 B (crash-tested with 128 B)"),
         verdict::sentence);
   }
 

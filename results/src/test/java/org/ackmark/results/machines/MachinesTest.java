@@ -44,7 +44,7 @@ class MachinesTest {
     DiskRun.fast(folder.resolve("c-alike"), 9_900);
     Machines machines = machines();
     assertEquals(
-        List.of("b-fast: fastest", "c-alike: not told apart", "a-slow: 10 % of fastest"),
+        List.of("b-fast: fastest", "c-alike: no significant difference", "a-slow: 10 % of fastest"),
         verdicts(machines));
     assertTrue(machines.groups().getFirst().leader().isEmpty());
   }

@@ -64,7 +64,7 @@ class TradeoffPictureTest {
   void shouldNotFoldAwayThatFiguresAreUnreliable() {
     ParsedPage disturbed = ofBlock(2);
     assertEquals(List.of("group"), disturbed.rowsMarked("doubted"));
-    assertTrue(disturbed.unfolded().contains("Some figures are unreliable"));
+    assertTrue(disturbed.unfolded().contains("Some results are unreliable"));
 
     ParsedPage sound = ofBlock(0);
     assertEquals(List.of(), sound.rowsMarked("doubted"));

@@ -24,9 +24,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Replays public histories for FIGURES.md, which defines the counts. {@code -Dresults.series=DIR}
- * names a directory of CSV files. Each has a column of dates, and one for each benchmark with a
- * heading such as {@code Map.get ops/s}.
+ * Replays real histories, which are not part of this repository, so it runs only on request. {@code
+ * -Dresults.series=DIR} names a directory of CSV files. Each has a column of dates, and one for
+ * each benchmark with a heading such as {@code Map.get ops/s}.
+ *
+ * <p>Each failed run is accepted at once, and counts as false if the next five lie within the
+ * margin of the last 20. A step is a lasting slowdown of 20 %.
+ *
+ * <p>The rule was fitted to the histories in these repositories on GitHub:
+ * enso-org/engine-benchmark-results (313a2cf), open-telemetry/opentelemetry-java (e19c0023a9,
+ * 56aea102d7), apache/groovy (8ed7d2a576), apache/otava (1ceb153, from TigerBeetle and Nyrkiö),
+ * benchmark-action/github-action-benchmark (28787ca0), redis/jedis (de31accd1c) and
+ * partiql/partiql-lang-kotlin (46b9f0623).
  */
 @Tag("deep")
 class RealNightsTest {

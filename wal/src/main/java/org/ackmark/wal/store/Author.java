@@ -59,7 +59,8 @@ enum Author {
 
   /**
    * Whether the file with that snapshot's name is a store's, even a damaged one, and not an
-   * application's own.
+   * application's own. While the log has no records, a foreign header counts as the application's
+   * own, and a blank one as damaged.
    */
   static boolean isSnapshot(Disk disk, long lsn, ScopedValue.CallableOp<Author, IOException> ofLog)
       throws IOException {

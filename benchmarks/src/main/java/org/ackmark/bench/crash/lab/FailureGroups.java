@@ -93,6 +93,6 @@ public final class FailureGroups {
         .filter(name -> groups.values().stream().noneMatch(it -> it.name().equals(name)))
         .sorted()
         .reduce((some, next) -> some + ", " + next)
-        .map("these known flaws did not show; remove those that are mended: "::concat);
+        .map("these known flaws did not show; remove those that are fixed: "::concat);
   }
 }

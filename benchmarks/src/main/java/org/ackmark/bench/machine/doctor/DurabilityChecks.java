@@ -52,7 +52,8 @@ final class DurabilityChecks {
         .filter(_ -> dropped(s).isEmpty())
         .map(gap ->
             Symptom.warning("syncs may not reach a durable device", gap.reason(), gap.remedy()))
-        .orElseGet(() -> Symptom.fine("it is known where syncs end", s.syncPath().layers()));
+        .orElseGet(() ->
+            Symptom.fine("the storage below the file system is known", s.syncPath().layers()));
   }
 
   private static Optional<Gap> dropped(ExaminedMachine s) {

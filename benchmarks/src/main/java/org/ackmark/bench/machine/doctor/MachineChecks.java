@@ -109,7 +109,7 @@ final class MachineChecks {
         : Symptom.warning(
             "the hypervisor gives CPU time to other virtual machines",
             evidence,
-            "use a dedicated machine, or increase the number of repetitions");
+            "use a dedicated machine, or measure more blocks");
   }
 
   private static Symptom stalls(ExaminedMachine s) {

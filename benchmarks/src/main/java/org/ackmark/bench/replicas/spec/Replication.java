@@ -134,7 +134,8 @@ public record Replication(
               + " must run on one machine: use one-process or processes");
     }
     if (link.emulated()) {
-      throw new IllegalArgumentException("delay or loss, which protocol 'ratis' does not support");
+      throw new IllegalArgumentException(
+          "delay or message loss, which protocol 'ratis' does not support");
     }
     if (fault == Fault.SLOW) {
       throw new IllegalArgumentException(

@@ -1,2 +1,0 @@
-replicas: [a, b, c]
-roundTrip: 20ms
