@@ -544,6 +544,7 @@
       <properties>
         <ackmark.unit-tests>deep | concurrent</ackmark.unit-tests>
         <ackmark.integration-tests>!quick</ackmark.integration-tests>
+        <ackmark.test-flags>-XX:+UseSerialGC</ackmark.test-flags> <!-- several JVMs share few cores -->
       </properties>
     </profile>
 

@@ -231,12 +231,20 @@
       </build>
     </profile>
 
-    <!-- The tests start hundreds of JVMs, which would mostly compile. .ci/first-commands has the launcher's own flags. -->
+    <!-- The integration tests start hundreds of JVMs, which would mostly compile. .ci/first-commands has the
+         launcher's own flags. -->
     <profile>
       <id>rest</id>
-      <properties>
-        <ackmark.test-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</ackmark.test-flags>
-      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <argLine>${ackmark.test-jvm} -XX:TieredStopAtLevel=1</argLine>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- `ackmark package`: the archives that measure where there is neither Maven nor a JDK. -->

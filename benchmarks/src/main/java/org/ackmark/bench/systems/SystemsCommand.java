@@ -50,8 +50,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:success",
       "2:invalid option or file; readable results are still shown",
-      "3:no chosen setting could be measured, or the crash tester failed a self-test or could not"
-          + " make a file system",
+      "3:nothing was measured, or the crash tester failed a self-test or mkfs",
       "4:with --cost, the environment checks failed (see ackmark doctor)",
       "130:interrupted; completed measurements are saved"
     },

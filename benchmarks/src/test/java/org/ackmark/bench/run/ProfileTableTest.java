@@ -31,12 +31,11 @@ class ProfileTableTest {
 
   private static String row(String name) {
     Estimate estimate = EmbeddedProfileTest.estimate(name);
-    return "| `%s` | %s | %s | %s | %s |\n"
+    return "| `%s` | %s | %s | %s |\n"
         .formatted(
             name,
             ProfileReader.read(name).description(),
             Math.ceilDiv(estimate.timeNs(), 60_000_000_000L),
-            Math.ceilDiv(estimate.likelyBytes(), 1L << 30),
-            Math.ceilDiv(estimate.maxBytes(), 1L << 30));
+            Math.ceilDiv(estimate.likelyBytes(), 1L << 30));
   }
 }
