@@ -1,5 +1,7 @@
 package org.ackmark.bench.cli;
 
+import java.util.regex.MatchResult;
+import org.ackmark.results.files.RunDirectory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -31,7 +33,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class QuotedOutputTest {
   private static final Path RECORDED = Path.of("../results/recorded");
-  private static final Pattern QUOTATION =
+  private static final String OUTPUT = "output.txt";
+private static final Pattern THOUSANDS = Pattern.compile("\\d+(,\\d{3})+");
+private static final Pattern QUOTATION =
       Pattern.compile(
           "(?m)^(<!-- output: (.+?)(?: \\| from: (.+?))?(?: \\| until: (.+?))?"
               + " -->\\R```\\R)(?s:.*?)^```");
@@ -55,7 +59,17 @@ class QuotedOutputTest {
         page + " has a marker without a block");
   }
 
-  @Test
+  static List<Path> runs() { return RunDirectory.entries(RECORDED, run -> Files.exists(run.resolve(OUTPUT))); }
+
+@ParameterizedTest @MethodSource("runs")
+void shouldNotKeepOutputWhoseRatesAndCountsAreNotThoseOfItsRun(Path run) throws IOException {
+ Invocation export = Invocation.of("export", run.toString(), "--format", "text");
+ List<String> numbers = THOUSANDS.matcher(Files.readString(run.resolve(OUTPUT))).results().map(MatchResult::group).toList();
+
+ assertFalse(numbers.isEmpty());
+ numbers.forEach(it -> assertTrue(export.out().contains(it), () -> it + " is not in " + export)); }
+
+@Test
   void shouldNoticeAChangedWordOrAMissingLine() throws IOException {
     String readme = Files.readString(Path.of("../README.md"));
     String changed = renewed(readme).replace("unbounded", "none");
@@ -89,19 +103,16 @@ class QuotedOutputTest {
   }
 
   private String output(String source) {
-    if (source.endsWith(".txt")) {
+    if (!source.startsWith("ackmark ")) {
       try {
-        return Files.readString(RECORDED.resolve(source));
+        return Files.readString(RECORDED.resolve(source.endsWith(".txt") ? source : source + "/" + OUTPUT));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
     }
-    String command =
-        source.startsWith("ackmark ")
-            ? source
-            : "ackmark export results/recorded/" + source + " --format text";
+    
     List<String> words =
-        new ArrayList<>(List.of(command.replace(" results/", " ../results/").split(" ")));
+        new ArrayList<>(List.of(source.replace(" results/", " ../results/").split(" ")));
     words.removeFirst();
     switch (words.getFirst()) {
       case "gate", "compare" -> words.add("--out=" + folder.resolve("out.json"));
