@@ -1,7 +1,5 @@
 package org.ackmark.bench.cli;
 
-import java.util.regex.MatchResult;
-import org.ackmark.results.files.RunDirectory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -16,9 +14,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.ackmark.results.files.RunDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class QuotedOutputTest {
   private static final Path RECORDED = Path.of("../results/recorded");
   private static final String OUTPUT = "output.txt";
-private static final Pattern THOUSANDS = Pattern.compile("\\d+(,\\d{3})+");
-private static final Pattern QUOTATION =
+  private static final Pattern THOUSANDS = Pattern.compile("\\d+(,\\d{3})+");
+  private static final Pattern QUOTATION =
       Pattern.compile(
           "(?m)^(<!-- output: (.+?)(?: \\| from: (.+?))?(?: \\| until: (.+?))?"
               + " -->\\R```\\R)(?s:.*?)^```");
@@ -59,17 +59,26 @@ private static final Pattern QUOTATION =
         page + " has a marker without a block");
   }
 
-  static List<Path> runs() { return RunDirectory.entries(RECORDED, run -> Files.exists(run.resolve(OUTPUT))); }
+  static List<Path> runs() {
+    return RunDirectory.entries(RECORDED, run -> Files.exists(run.resolve(OUTPUT)));
+  }
 
-@ParameterizedTest @MethodSource("runs")
-void shouldNotKeepOutputWhoseRatesAndCountsAreNotThoseOfItsRun(Path run) throws IOException {
- Invocation export = Invocation.of("export", run.toString(), "--format", "text");
- List<String> numbers = THOUSANDS.matcher(Files.readString(run.resolve(OUTPUT))).results().map(MatchResult::group).toList();
+  @ParameterizedTest
+  @MethodSource("runs")
+  void shouldNotKeepOutputWhoseRatesAndCountsAreNotThoseOfItsRun(Path run) throws IOException {
+    Invocation export = Invocation.of("export", run.toString(), "--format", "text");
+    List<String> numbers =
+        THOUSANDS
+            .matcher(Files.readString(run.resolve(OUTPUT)))
+            .results()
+            .map(MatchResult::group)
+            .toList();
 
- assertFalse(numbers.isEmpty());
- numbers.forEach(it -> assertTrue(export.out().contains(it), () -> it + " is not in " + export)); }
+    assertFalse(numbers.isEmpty());
+    numbers.forEach(it -> assertTrue(export.out().contains(it), () -> it + " is not in " + export));
+  }
 
-@Test
+  @Test
   void shouldNoticeAChangedWordOrAMissingLine() throws IOException {
     String readme = Files.readString(Path.of("../README.md"));
     String changed = renewed(readme).replace("unbounded", "none");
@@ -105,12 +114,13 @@ void shouldNotKeepOutputWhoseRatesAndCountsAreNotThoseOfItsRun(Path run) throws 
   private String output(String source) {
     if (!source.startsWith("ackmark ")) {
       try {
-        return Files.readString(RECORDED.resolve(source.endsWith(".txt") ? source : source + "/" + OUTPUT));
+        return Files.readString(
+            RECORDED.resolve(source.endsWith(".txt") ? source : source + "/" + OUTPUT));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
     }
-    
+
     List<String> words =
         new ArrayList<>(List.of(source.replace(" results/", " ../results/").split(" ")));
     words.removeFirst();

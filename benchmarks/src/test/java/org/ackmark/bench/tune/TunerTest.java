@@ -179,7 +179,12 @@ class TunerTest {
   void shouldNotMeetTheObjectiveIfTheRateIsMissed() {
     SimulatedTrials trials =
         new SimulatedTrials(9, 0).log(Variant.GROUP, 1_000_000).capacity(Variant.GROUP, 10_000);
-    trials.capacity(Variant.GROUP_DIRECT, 10_000).capacity(Variant.MMAP_GROUP, 10_000);
+    for (Variant variant : Variant.values()) {
+      if (variant.policy() == Variant.Policy.GROUP
+          || variant.policy() == Variant.Policy.PIPELINED_GROUP) {
+        trials.capacity(variant, 10_000);
+      }
+    }
     assertEquals(Outcome.NOT_MET, tune("20k/s", trials).outcome());
   }
 
