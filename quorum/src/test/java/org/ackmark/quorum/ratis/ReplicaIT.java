@@ -97,7 +97,11 @@ class ReplicaIT {
       int away = (replicas.leader() + 1) % 3;
       replicas.stop(away);
       long missed = replicas.up().stream().mapToLong(r -> log(r).getNextIndex()).max().getAsLong();
-      write(store, 10, 400, "x".repeat(30 << 10)); // a segment has 4 MiB, and only whole ones go
+      // A segment has 4 MiB, and only whole ones go. In one burst, all 12 MB would share a single
+      // timeout, and the client would send them again and again on a busy machine.
+      for (int from = 10; from < 400; from += 10) {
+        write(store, from, from + 10, "x".repeat(30 << 10));
+      }
       Replicas.await(
           "cleaned logs",
           () -> replicas.up().stream().allMatch(r -> log(r).getStartIndex() > missed));
