@@ -131,10 +131,7 @@ record CheckText(CheckResult result, Document out) {
         result.source() == null
             ? result.needs()
             : result.needs().replaceFirst("(, \\d+/s)?$", ", as the vendor requires$1");
-    String carries =
-        result.commitsPerSecond() == null
-            ? "nothing was measured"
-            : "measured " + Quantities.rate(result.commitsPerSecond()) + " commits/s" + syncTimes();
+    String carries = result.commitsPerSecond() == null ? "nothing was measured" : measured();
     if (result.outcome() == null) {
       String doubt = DurableSyncs.gap(result.syncs()).map(gap -> ", but " + gap.text()).orElse("");
       return result.system() + ": " + carries + doubt + ". No verdict without --rate or --slo.";
@@ -145,6 +142,18 @@ record CheckText(CheckResult result, Document out) {
     String proviso = result.notJudged() == null ? "" : "on the criteria checked, ";
     return CheckAnswer.opening(result.outcome(), proviso, result.system())
         + " (%s): %s.".formatted(asked, Objects.requireNonNullElse(result.reason(), carries));
+  }
+
+  /** The rate may be that of batches, whereas the latency is always that of single commits. */
+  private String measured() {
+    String rate = "measured " + Quantities.rate(result.commitsPerSecond()) + " commits/s";
+    String times = syncTimes();
+    if (result.grouped() == null) {
+      return rate + times;
+    }
+    boolean batched = result.commitsPerSecond() > result.alone().opsPerSecond();
+    String latency = times.isEmpty() ? "" : times + " without batching";
+    return rate + (batched ? " with batching" : "") + latency;
   }
 
   /** Returns the measured value of each bounded statistic; the p99 if there is no bound. */

@@ -19,7 +19,7 @@ final class BottleneckNotes {
     List<String> notes = new ArrayList<>();
     Optional<Limit> limit =
         Limit.mostCommon(blocks.stream().map(block -> all.get(block.number())).toList());
-    limit.filter(each -> each.cause() != Cause.NONE).map(Limit::paragraph).ifPresent(notes::add);
+    limit.filter(each -> each.cause() != Cause.NONE).ifPresent(each -> notes.add(note(each)));
     long stalled = all.stream().map(Observation::limit).filter(BottleneckNotes::isStall).count();
     if (stalled > 1 && !isStall(limit.orElse(null))) {
       notes.add(
@@ -27,6 +27,15 @@ final class BottleneckNotes {
               .formatted(stalled, all.size()));
     }
     return notes;
+  }
+
+  /** Replaces the usual advice on the warm-up, for which {@code tune} has no setting. */
+  private static String note(Limit limit) {
+    if (limit.cause() != Cause.COMPILER) {
+      return limit.paragraph();
+    }
+    String advice = "To measure again, run ackmark load with --tuned and a longer --warm-up.";
+    return new Limit(limit.cause(), limit.evidence(), advice, limit.host()).paragraph();
   }
 
   private static boolean isStall(Limit limit) {

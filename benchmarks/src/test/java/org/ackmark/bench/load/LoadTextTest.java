@@ -205,6 +205,9 @@ class LoadTextTest {
     assertTrue(
         text.contains("20,000/s: 2 latencies above one hour were recorded as one hour"), text);
     assertTrue(text.contains("the sender waited 3 times because 4,096 records"), text);
+    counts = Map.of("blockedSends", 1L);
+    String once = render(OptionalLong.of(20_000), trial(20_000, 100_000, RESPONSE, List.of()));
+    assertTrue(once.contains("the sender waited 1 time because"), once);
   }
 
   @Test

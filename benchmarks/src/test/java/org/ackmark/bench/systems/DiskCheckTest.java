@@ -178,6 +178,8 @@ class DiskCheckTest {
     assertTrue(line.startsWith("YES, on the criteria checked,"), line);
     assertTrue(line.contains("(p99<10ms, 50 syncs a second, as the vendor requires, 100/s)"), line);
     assertTrue(line.contains("Not judged: backend commits with p99<25ms"), line);
+    assertTrue(line.contains("measured 8,000 commits/s with batching,"), line);
+    assertTrue(line.contains("p99 sync latency 2.00 ms without batching."), line);
     Latency stalling = new Latency(1L, 1L, 1L, 9_000_000_000L, null);
     ProbePoint rare = ProbePoint.measured("fdatasync", 4096, 1, 49, stalling, null);
     assertEquals(

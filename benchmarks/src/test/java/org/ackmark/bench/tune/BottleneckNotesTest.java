@@ -43,6 +43,15 @@ class BottleneckNotesTest {
   }
 
   @Test
+  void shouldReferToLoadForALongerWarmUp() {
+    assertEquals(
+        List.of(
+            "Bottleneck: the JIT compiler. Evidence. To measure again, run ackmark load with"
+                + " --tuned and a longer --warm-up."),
+        notes(Cause.COMPILER));
+  }
+
+  @Test
   void shouldSayThatTheMachineStallsAlthoughTheBestSettingAvoidsIt() {
     assertEquals(
         List.of(

@@ -210,7 +210,7 @@ public record SeparateDisk(Conclusion conclusion, String sentence) {
   }
 
   private static SeparateDisk inconclusive(Gap gap) {
-    return new SeparateDisk(
-        Conclusion.INCONCLUSIVE, "Inconclusive whether a separate disk pays: " + gap.text() + ".");
+    String sentence = "It is not clear whether a separate disk helps: " + gap.text() + ".";
+    return new SeparateDisk(Conclusion.INCONCLUSIVE, sentence);
   }
 }

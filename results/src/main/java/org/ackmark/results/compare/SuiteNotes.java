@@ -18,8 +18,8 @@ final class SuiteNotes {
   private SuiteNotes() {}
 
   /**
-   * Says how many benchmarks are checked at a limit of their margin, and names the others, worst
-   * first.
+   * Says how many benchmarks are steady enough for a limit of their margin, and names the others,
+   * worst first.
    */
   static String guarded(List<Effect> judged) {
     List<Effect> known = judged.stream().filter(it -> it.detectablePercent() != null).toList();
@@ -34,7 +34,7 @@ final class SuiteNotes {
         margins.size() == 1
             ? Quantities.percent(margins.iterator().next()).replace(".0 ", " ")
             : "their margins";
-    return "%s of %s checked at a limit of %s"
+    return "%s of %s shown to be steady enough for a limit of %s"
             .formatted(
                 known.size() - wider.size(), Quantities.count(judged.size(), "benchmark"), margin)
         + (wider.isEmpty()

@@ -54,7 +54,13 @@ public record Work(String benchmark, int recordBytes, Parameters params) {
 
   public String settings() {
     return params.values().entrySet().stream()
-        .map(setting -> setting.getKey() + " " + setting.getValue())
+        .map(setting -> words(setting.getKey(), setting.getValue()))
         .collect(Collectors.joining(", "));
+  }
+
+  private static String words(String name, Object value) {
+    return name.equals(Replication.DELAY) && value instanceof Long ns
+        ? "emulated delay " + Quantities.exactTime(ns)
+        : name + " " + value;
   }
 }

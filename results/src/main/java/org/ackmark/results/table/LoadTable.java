@@ -191,9 +191,9 @@ public record LoadTable(List<Observation> trials) {
     long responseNs = count(trial, Metric.RESPONSE_P99_NS.label());
     if (blocked > 0) {
       found.add(
-          "the sender waited %s times because %s records were in flight; the delayed records"
+          "the sender waited %s because %s records were in flight; the delayed records"
                   .formatted(
-                      Quantities.number(blocked),
+                      Quantities.count(blocked, "time"),
                       Quantities.number(trial.point().writers() / trial.point().shards()))
               + " are timed from their scheduled send time");
     } else if (responseNs > 0 && 2 * lateNs >= responseNs) {

@@ -109,7 +109,8 @@ class BackgroundComparisonTest {
     SeparateDisk answer =
         compared("10 10 10", "10 10 10", null, null, "it was cut; allow more").separateDisk();
     assertEquals(
-        "Inconclusive whether a separate disk pays: it was cut; allow more; then measure again.",
+        "It is not clear whether a separate disk helps: it was cut; allow more; then measure"
+            + " again.",
         answer.sentence());
   }
 

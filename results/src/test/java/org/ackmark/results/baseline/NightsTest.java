@@ -96,7 +96,7 @@ class NightsTest {
     }
     assertEquals(Outcome.INCONCLUSIVE, job(1), said);
     assertSaid("its noise is not known yet");
-    assertSaid("0 of 1 benchmark checked");
+    assertSaid("0 of 1 benchmark shown to be steady enough");
   }
 
   @Test

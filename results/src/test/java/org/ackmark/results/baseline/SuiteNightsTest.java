@@ -119,8 +119,8 @@ class SuiteNightsTest {
     String said = job.night(1, 10).notes().getLast();
     assertTrue(
         said.matches(
-            "\\d\\d? of 100 benchmarks checked at a limit of 10 %; noise widens the limit of"
-                + " S.b.*"),
+            "\\d\\d? of 100 benchmarks shown to be steady enough for a limit of 10 %; noise widens"
+                + " the limit of S.b.*"),
         said);
     assertTrue(job.passing(10) >= 7);
     job.given = true;

@@ -21,6 +21,7 @@ import org.ackmark.results.Run;
 import org.ackmark.results.Samples;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.report.RunSections;
+import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.StoreRun;
@@ -225,6 +226,12 @@ class SweepTest {
     add(replicated(3, Map.of("fault", "down")), 7_000);
     assertEquals(Optional.empty(), sections("--fault none,down").sweep());
     assertTrue(text("").contains("include the time without the fault"), text(""));
+  }
+
+  @Test
+  void shouldNameTheDelayInWordsInATitle() {
+    Work work = new Work("commit", 0, Parameters.of(Map.of(Replication.DELAY, MS)));
+    assertEquals("commit, emulated delay 1 ms", work.titled(", "));
   }
 
   @Test
