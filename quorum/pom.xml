@@ -146,6 +146,38 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>deep</id>
+      <build>
+        <plugins>
+          <!-- Tests tagged alone run after the others, in a new JVM. Ratis postpones an election whenever its JVM was
+               delayed by 300 ms, so its requests time out while other tests use all cores. -->
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <configuration>
+                  <excludedGroups>alone</excludedGroups>
+                </configuration>
+              </execution>
+              <execution>
+                <id>alone</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>alone</groups>
+                  <forkCount>1</forkCount>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- The log's contract, which the replicated log keeps too; there is none where tests are not compiled. -->
     <profile>
       <id>contract</id>

@@ -27,6 +27,7 @@ import org.ackmark.wal.store.Entry;
 import org.ackmark.wal.store.Versioned;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas that go, come back, and are opened wrongly. */
 @Execution(ExecutionMode.CONCURRENT) // they mostly wait, for elections and timeouts
+@Tag("alone")
 class ReplicaIT {
   private static final Bytes A = Bytes.utf8("a");
 
@@ -97,11 +99,7 @@ class ReplicaIT {
       int away = (replicas.leader() + 1) % 3;
       replicas.stop(away);
       long missed = replicas.up().stream().mapToLong(r -> log(r).getNextIndex()).max().getAsLong();
-      // A segment has 4 MiB, and only whole ones go. In one burst, all 12 MB would share a single
-      // timeout, and the client would send them again and again on a busy machine.
-      for (int from = 10; from < 400; from += 10) {
-        write(store, from, from + 10, "x".repeat(30 << 10));
-      }
+      write(store, 10, 400, "x".repeat(30 << 10)); // a segment has 4 MiB, and only whole ones go
       Replicas.await(
           "cleaned logs",
           () -> replicas.up().stream().allMatch(r -> log(r).getStartIndex() > missed));
