@@ -24,10 +24,13 @@
         <include>benchmarks/docs/**</include>
         <include>benchmarks/rigs/README.md</include>
         <include>benchmarks/src/main/kubernetes/*</include>
+        <include>benchmarks/src/main/resources/org/ackmark/bench/systems/*.yaml</include>
         <include>quorum/*.md</include>
+        <include>quorum/example/pom.xml</include>
         <include>results/*.md</include>
         <include>results/ci/*</include>
         <include>results/recorded/**</include>
+        <include>results/src/main/resources/**/*.schema.json</include>
         <include>wal/*.md</include>
         <include>wal/powerloss/*.md</include>
       </includes>

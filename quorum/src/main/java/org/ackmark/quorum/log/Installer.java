@@ -115,7 +115,7 @@ final class Installer {
       return new Source(deletedLsn, 0, Optional.empty());
     } else if (lsn < deletedLsn) {
       throw new NoSuchFileException(
-          "no sound snapshot holds the deleted records from lsn=%s to %s"
+          "no intact snapshot holds the deleted records from lsn=%s to %s"
               .formatted(lsn + 1, deletedLsn));
     }
     try {

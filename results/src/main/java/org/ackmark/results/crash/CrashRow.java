@@ -177,7 +177,7 @@ public record CrashRow(
                                   : outcome.damaged())
                           >= CrashOutcome.MIN_STATES / 2,
                       "known flaws spoiled nearly all crash states",
-                      "mend them, or increase --states");
+                      "fix them, or increase --states");
             },
         (knownFlaws != null ? "no new flaw showed in " : "the guarantee held in ") + states);
   }
