@@ -449,6 +449,9 @@ systems:
   - text: 'Without HAVE_FDATASYNC at build time every sync is an fsync: compare with sync-full. Debian''s library calls
       fdatasync, that of conda-forge fsync.'
     source: 'doc 3.40.1: compile.html; strace'
+  - text: On ext4 under Linux 6.18, commits that followed a disk I/O error were acknowledged, but lost after a crash and
+      a remount, even with WAL and FULL. Stop writing after such an error, or mount with data_err=abort.
+    source: results/DATABASES.md
 
 - name: Redis
   version: source of 7.4.1; defaults and the sync of appendfsync always are the same in 8.8.0

@@ -28,7 +28,9 @@ class RecordedFactsTest {
 
   @Test
   void shouldNeverContradictWhatIsRecorded() {
-    assertTrue(LOSSES.size() > 90, "too few results for this test: " + LOSSES.size());
+    assertEquals(
+        SettingList.embedded().stream().map(ListedSetting::title).sorted().toList(),
+        LOSSES.stream().map(SettingLoss::title).distinct().sorted().toList());
     assertEquals(List.of(), contradictions(Systems.embedded()));
   }
 
