@@ -3,7 +3,6 @@ blocks: 1
 observation:
   time: 2s
   bytes: 448MiB
-  warmUp: 3s
   warmUpBytes: 576MiB
 variants: [group, async, buffered]
 workloads:
