@@ -34,9 +34,12 @@ final class FaultControl {
       esac
       """;
 
-  /** Gives up after 200 ms, and leaves the write to finish by itself. */
+  /**
+   * Gives up after 200 ms, and leaves the write to finish by itself. One timer decides, because on
+   * a busy machine a count of short sleeps would outlast the stall.
+   */
   private static final String IMPATIENT =
-      "put & n=0; while [ $n -lt 20 ] && kill -0 $! 2>/dev/null; do sleep 0.01; n=$((n+1)); done";
+      "sleep 0.2 & timer=$!; put & while kill -0 $timer && kill -0 $!; do sleep 0.01; done 2>/dev/null";
 
   private FaultControl() {}
 
