@@ -1,4 +1,4 @@
-# Watches a disk, a setting or a built log from night to night, and fails if it has become slower. Needs a
+# Watches a disk, a setting or a built log in nightly runs, and fails if it has become slower. Needs a
 # self-hosted runner with Linux that runs nothing else meanwhile, and on it the archive that `./ackmark package` writes:
 # neither Java nor Maven. (ackmark-gate.yml compares two commits of Ackmark.)
 name: ackmark watch
@@ -17,7 +17,7 @@ jobs:
     env:
       ARCHIVE: /opt/ackmark-1.2.0-linux-x64.tar.gz
       TARGET_DIR: /var/tmp/ackmark-data # on the disk that counts
-      MAIN_BRANCH: ${{ github.event.repository.default_branch || github.ref_name }} # only its nights are stored
+      MAIN_BRANCH: ${{ github.event.repository.default_branch || github.ref_name }} # only its runs are stored
       # Add --tuned FILE for a setting of your own, or --log NAME --log-path JAR for a log of your own.
       RUN: run gate
     steps:

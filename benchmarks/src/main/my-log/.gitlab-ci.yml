@@ -26,7 +26,7 @@ ackmark-nightly:
   script:
     - ./ackmark-ci nightly
   allow_failure:
-    exit_codes: 3 # inconclusive, as in the first nights, or if the margin is below the noise
+    exit_codes: 3 # inconclusive, as in the first runs, or if the margin is below the noise
 
 ackmark-accept:
   extends: .ackmark

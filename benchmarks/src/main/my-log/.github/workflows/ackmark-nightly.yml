@@ -1,4 +1,4 @@
-# Needs the same runner each night. To accept a slower level, start it by hand with "accept".
+# Needs the same runner each time. To accept a slowdown, start it by hand with "accept".
 name: ackmark nightly
 on:
   schedule:
@@ -6,7 +6,7 @@ on:
   workflow_dispatch:
     inputs:
       accept:
-        description: Accept last night's slower level
+        description: Accept the slowdown of the last failed run
         type: boolean
 concurrency:
   group: ackmark-gate # one disk, one measurement
@@ -23,7 +23,7 @@ jobs:
       - uses: actions/checkout@v7
       - if: inputs.accept
         run: ./ackmark-ci accept
-      - if: ${{ !inputs.accept }} # 3 is inconclusive, as in the first nights, or if the margin is below the noise
+      - if: ${{ !inputs.accept }} # 3 is inconclusive, as in the first runs, or if the margin is below the noise
         run: ./ackmark-ci nightly || [ $? = 3 ]
       - if: always()
         uses: actions/upload-artifact@v7

@@ -92,7 +92,7 @@ final class PairedText {
         Line.ofTime(
             "  network",
             pairing.part(CommitParts::networkNs),
-            "one alone, " + Quantities.ratio(syncs) + " syncs per commit"),
+            "one in flight, " + Quantities.ratio(syncs) + " syncs/commit"),
         Line.ofTime("  sync", pairing.part(CommitParts::syncNs), "more when it is synced"),
         Line.ofTime("  queue", pairing.part(CommitParts::queueNs), "more when all are in flight"));
   }

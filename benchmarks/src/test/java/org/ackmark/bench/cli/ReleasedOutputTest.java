@@ -32,7 +32,7 @@ class ReleasedOutputTest {
     LOCAL(RELEASED + "/runs/local", "run quick"),
     REPLICATED(RELEASED + "/runs/replicated", "run quorum"),
     STORE(RELEASED + "/runs/stores", "run"),
-    BUILDS("../results/recorded/2026-12-29-2core-virtio-gate", "run gate"),
+    BUILDS(RELEASED + "/runs/builds", "run gate"),
     LOAD(RELEASED + "/runs/load", "load --rate 1000/s --rate 2000/s --time 2s"),
     TUNE(RELEASED + "/runs/tune", "tune"),
     CRASH(RELEASED + "/losses/driver", "crash");

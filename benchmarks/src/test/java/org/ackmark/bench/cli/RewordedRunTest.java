@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Rewords every message of a stored run, and checks that no verdict, count or exit code follows.
  */
 class RewordedRunTest {
-  private static final String GATE = "../results/recorded/2026-12-29-2core-virtio-gate";
+  private static final String GATE = "src/test/resources/released/runs/builds";
   private static final String RELEASED = "src/test/resources/released/";
   private static final String TEXT = "\"(?:[^\"\\\\]++|\\\\.)*+\"";
   private static final Pattern MESSAGE =

@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Gives each kind of stored run, with each ending, to each command line that reads runs. */
 class StoredRunsTest {
   private static final String RELEASED = "src/test/resources/released/";
-  private static final String RECORDED = "../results/recorded/";
   private static final List<RunReading> READINGS = RunReading.all();
   private static final Pattern FOR_PROGRAMMERS =
       Pattern.compile(
@@ -49,7 +48,6 @@ class StoredRunsTest {
             RELEASED + "losses/driver",
             RELEASED + "losses/logs",
             RELEASED + "losses/systems",
-            RECORDED + "2026-12-29-2core-virtio-gate",
             RELEASED + "versions/63a94d8b",
             RELEASED + "versions/1.0.0",
             RELEASED + "versions/1.1.0"));

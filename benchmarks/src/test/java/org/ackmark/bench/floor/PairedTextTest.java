@@ -88,7 +88,7 @@ class PairedTextTest {
         text.contains(
             """
             p50                 900 µs  900 µs to 900 µs      of a commit, all in flight
-              network           150 µs  150 µs to 150 µs      one alone, 0.001 syncs per commit
+              network           150 µs  150 µs to 150 µs      one in flight, 0.001 syncs/commit
               sync              250 µs  250 µs to 250 µs      more when it is synced
               queue             500 µs  500 µs to 500 µs      more when all are in flight
             """),

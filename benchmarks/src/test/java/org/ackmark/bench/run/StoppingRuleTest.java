@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /** A comparison that stops too early, or wastes time. */
 class StoppingRuleTest {
   private final StoredRun recorded =
-      StoredRun.read(Path.of("../results/recorded/2026-12-29-2core-virtio-gate"));
+      // 48 blocks, in which the arm slow10 lost 14.7 % and slow20 26.9 %
+      StoredRun.read(Path.of("src/test/resources/released/runs/builds"));
   private final Point group = recorded.observations().getFirst().point();
 
   @Test

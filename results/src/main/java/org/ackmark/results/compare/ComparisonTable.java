@@ -13,6 +13,7 @@ import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.Tone;
+import org.ackmark.results.text.Wrapping;
 
 /**
  * Describes a performance comparison, with each metric's change and confidence interval. Only the
@@ -61,12 +62,23 @@ public final class ComparisonTable {
     }
     // Notes that begin with the same four words say one thing of many benchmarks.
     Groups.by(comparison.notes(), it -> brief ? Stream.of(it.split(" ")).limit(4).toList() : it)
-        .forEach((_, alike) -> text.paragraph("note: " + counted(alike, "; ")));
+        .forEach((_, alike) -> addNote(counted(alike, "; ")));
     if (comparison.guarantee() != null) {
       text.paragraph(comparison.guarantee().about("guarantee"));
     }
     conclusions().forEach(text::strong);
     return text;
+  }
+
+  /** A command at the end of a note gets its own line, because wrapping would break it. */
+  private void addNote(String note) {
+    int colon = note.indexOf(": ackmark ");
+    if (colon < 0) {
+      text.paragraph("note: " + note);
+    } else {
+      text.paragraph("note: " + note.substring(0, colon + 1));
+      text.line(" " + Wrapping.oneLine(note.substring(colon + 1)));
+    }
   }
 
   private void addHead() {

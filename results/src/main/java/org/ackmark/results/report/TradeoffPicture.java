@@ -116,7 +116,7 @@ final class TradeoffPicture {
     Element name =
         Html.text("th", "log", Phrases.joined(" ", row.point().variant(), names.mode(row.point())))
             .with("scope", "row");
-    Element line = Element.of("tr").with("aria-label", row.name()).add(name);
+    Element line = Element.of("tr").with("aria-label", names.title(row.point())).add(name);
     if (row.status() != Status.OK) {
       line.also("doubted");
       name.add(footnote(Words.status(row.status()) + "; see the flagged measurements"));

@@ -20,7 +20,7 @@ public record RowNames(List<Point> points) {
    * Returns a name for sentences, such as {@code unreplicated group} or {@code group on 2 of 3
    * replicas}.
    */
-  String title(Point point) {
+  public String title(Point point) {
     String mode = mode(point).isEmpty() ? "" : " (" + mode(point) + ")";
     return quorum(point)
         .map(it -> point.variant() + " on " + it + " replicas" + mode)

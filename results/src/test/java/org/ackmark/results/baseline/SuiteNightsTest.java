@@ -77,8 +77,8 @@ class SuiteNightsTest {
     double earliest = failing("step", noise, 3, 3, _ -> 0.7);
     double early = failing("step", noise, 6, 3, _ -> 0.7);
     if (noise == Noise.UNEQUAL) { // a few nights can't tell a quiet benchmark from a noisy one
-      assertTrue(failing("step, in ten nights", noise, 3, 10, _ -> 0.7) >= 0.85);
-      assertTrue(failing("step, in ten nights", noise, 6, 10, _ -> 0.7) >= 0.95);
+      assertTrue(failing("step, within ten runs,", noise, 3, 10, _ -> 0.7) >= 0.85);
+      assertTrue(failing("step, within ten runs,", noise, 6, 10, _ -> 0.7) >= 0.95);
     } else {
       assertTrue(earliest >= 0.85 && early >= 0.95);
     }
@@ -159,7 +159,7 @@ class SuiteNightsTest {
       }
     }
     System.out.printf(
-        "seed %s, %s, %s after %s nights: %s of %s series fail, by night %s%n",
+        "seed %s, %s, %s after %s runs: %s of %s series fail, by run %s%n",
         SEED, noise, name, steady, failed, SERIES, failedIn);
     return failed / (double) SERIES;
   }

@@ -59,6 +59,18 @@ class JmhComparisonTest {
   }
 
   @Test
+  void shouldNotWrapACommandThatANoteSuggests() {
+    String command = "ackmark baseline promote " + "nightly/".repeat(9) + " --accept";
+    Comparison noted =
+        compare(file(time("get", around(10))), file(time("get", around(10))))
+            .withNotes(List.of("to accept this run: " + command));
+
+    String shown = ComparisonTable.document(noted, false).render(TableStyle.plain());
+
+    assertTrue(shown.contains("note: to accept this run:\n  " + command + "\n"), shown);
+  }
+
+  @Test
   void shouldNotJudgeByTheIterationsOfTooFewForks() {
     for (double score : new double[] {10.001, 12}) {
       Comparison few = compare(file(time("get", around(10))), file(time("get", score, score)));

@@ -35,10 +35,11 @@ class TradeoffPictureTest {
     Set<String> advised =
         answers.all().stream()
             .flatMap(answer -> answer.picks().stream().limit(1))
-            .map(Answer.Pick::variant)
+            .map(Answer.Pick::title)
             .collect(Collectors.toSet());
     assertTrue(
-        advised.contains("group 2 of 3") && !advised.contains("sync alone"), advised.toString());
+        advised.contains("group on 2 of 3 replicas") && !advised.contains("unreplicated sync"),
+        advised.toString());
     assertEquals(advised, Set.copyOf(page.rowsMarked("picked")));
     answers.merged().forEach(answer -> assertTrue(page.unfolded().contains(answer.line())));
     assertEquals(
@@ -53,11 +54,12 @@ class TradeoffPictureTest {
     assertEquals(
         List.of(
             "50,0006.7× (6.3-7.1)", "260 µs2.56 ms", "untested", "untested", "untested", "group"),
-        ParsedPage.cells(page.row("group 2 of 3")).stream()
+        ParsedPage.cells(page.row("group on 2 of 3 replicas")).stream()
             .map(it -> it.replaceFirst("^(untested|group).*", "$1"))
             .toList());
-    assertTrue(barEnd(page.row("sync 3 of 5")) > 0, "the slowest row has no bar");
-    assertTrue(barEnd(page.row("sync alone")) < barEnd(page.row("group 2 of 3")));
+    assertTrue(barEnd(page.row("sync on 3 of 5 replicas")) > 0, "the slowest row has no bar");
+    assertTrue(
+        barEnd(page.row("unreplicated sync")) < barEnd(page.row("group on 2 of 3 replicas")));
   }
 
   @Test
@@ -88,7 +90,8 @@ class TradeoffPictureTest {
   @Test
   void shouldNotDrawTwentyTimesTheRateAsAFewTimesTheLength() {
     ParsedPage page = ParsedPage.of(TwelveRows.at(folder.resolve("run")));
-    assertEquals(20, barEnd(page.row("group alone")) / barEnd(page.row("sync alone")), 1);
+    assertEquals(
+        20, barEnd(page.row("unreplicated group")) / barEnd(page.row("unreplicated sync")), 1);
   }
 
   @Test

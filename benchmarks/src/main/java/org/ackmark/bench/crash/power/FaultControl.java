@@ -39,7 +39,8 @@ final class FaultControl {
    * a busy machine a count of short sleeps would outlast the stall.
    */
   private static final String IMPATIENT =
-      "sleep 0.2 & timer=$!; put & while kill -0 $timer && kill -0 $!; do sleep 0.01; done 2>/dev/null";
+      "sleep 0.2 & timer=$!; put & while kill -0 $timer && kill -0 $!; do sleep 0.01; done"
+          + " 2>/dev/null";
 
   private FaultControl() {}
 

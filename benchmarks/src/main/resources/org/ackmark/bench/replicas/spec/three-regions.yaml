@@ -1,4 +1,4 @@
-# Two regions of one continent and a third overseas. The figures are examples: measure yours with ping.
+# Two regions of one continent and a third overseas. The values are examples: measure yours with ping.
 replicas: [east, central, europe]
 jitter: 500us
 bandwidth: 120MiB/s

@@ -1,4 +1,4 @@
-# Three data centres of one region. The figures are examples: measure yours with ping.
+# Three data centres of one region. The values are examples: measure yours with ping.
 replicas: [a, b, c]
 jitter: 100us
 bandwidth: 600MiB/s

@@ -172,7 +172,7 @@ final class ForestChart extends Chart<ForestChart.Panel> {
     }
     long same = judged.stream().filter(effect -> effect.verdict() == ChangeKind.SAME).count();
     return same == judged.size()
-        ? "No loss exceeds its tolerance margin (comparisons: %s)".formatted(same)
+        ? "No slowdown exceeds its tolerance margin (comparisons: %s)".formatted(same)
         : "Inconclusive: %s of %s differences may be noise"
             .formatted(judged.size() - same, judged.size());
   }
