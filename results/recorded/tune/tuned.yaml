@@ -1,8 +1,8 @@
 # ackmark tune, asked for p95<50ms,2000/s,lose nothing,survive power
-# Take group-direct: p95 420 µs at 2,000/s (369 µs to 12.7 ms in 5 blocks), with the upper
-# confidence bound 75 % below the limit of p95<50ms; when the power fails it loses nothing
-# (simulated: lost nothing in 2,375 crash states).
-variant: group-direct
+# Take group: p95 368 µs at 2,000/s (321 µs to 402 µs in 5 blocks), with the upper confidence bound
+# 99 % below the limit of p95<50ms; when the power fails it loses nothing (simulated: lost nothing
+# in 1,665 crash states).
+variant: group
 segmentBytes: 67108864
 preallocation: recycled
 spareSegments: 2
