@@ -8,4 +8,12 @@ package org.ackmark.wal;
  * sync, the log's committer thread sleeps instead of spinning while it waits for the next batch.
  */
 @FunctionalInterface
-public interface BatchListener extends AckListener.Brief {}
+public interface BatchListener extends AckListener.Brief {
+  /**
+   * The number of commits in the batch, which count towards {@link WalOptions#groupSiblings}. Must
+   * not block.
+   */
+  default int commits() {
+    return 1;
+  }
+}

@@ -62,6 +62,11 @@ public class ForwardingWal implements Wal {
   }
 
   @Override
+  public boolean delaysSyncs() {
+    return delegate.delaysSyncs();
+  }
+
+  @Override
   public Level level() {
     return delegate.level();
   }

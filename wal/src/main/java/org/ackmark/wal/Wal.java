@@ -143,6 +143,15 @@ public interface Wal extends AutoCloseable {
     return false;
   }
 
+  /**
+   * Returns whether a wait for {@link Level#SYNCED} may include a {@linkplain WalOptions group
+   * commit delay}. A thread that has other work, such as a network thread, should then add a
+   * listener instead of blocking. Returns false if unknown.
+   */
+  default boolean delaysSyncs() {
+    return false;
+  }
+
   /** The level at which {@link #commit} acknowledges. */
   Level level();
 

@@ -17,6 +17,14 @@ import org.ackmark.wal.format.SegmentHeader;
  * lagBytes} apply only to the interval policy, which syncs periodically in the background. {@link
  * Variant#MEMORY} uses only {@code bufferBytes}.
  *
+ * <p><b>The group commit delay.</b> A group is synced {@code groupDelayNs} after its oldest commit
+ * began to wait, whether the callers block or add listeners, and on each replica of a replicated
+ * log. It is synced sooner only if the group or the buffer is full, if the log is closed or its end
+ * is truncated, or if fewer than {@code groupSiblings} commits are waiting. The commits that waited
+ * when the last sync ended still count for 10 ms, because their writers need time to commit again.
+ * Only a thread of the log waits for the delay. Durable records are acknowledged at once, and a
+ * wait for {@link Level#WRITTEN} is never delayed.
+ *
  * @param variant commit policy and file method
  * @param segmentBytes size of a segment file; a larger record gets a larger segment (default: 64
  *     MiB)
@@ -28,11 +36,11 @@ import org.ackmark.wal.format.SegmentHeader;
  *     (default: 8 MiB)
  * @param groupCapBytes the maximum number of bytes that one group holds; a larger record forms its
  *     own group (default: 4 MiB)
- * @param groupDelayNs the longest time for which the group policies hold back a commit to collect
- *     more; a full group is written at once. With 0, the default, commits are grouped without a
- *     fixed delay. With {@link #AUTO_DELAY} the log chooses
+ * @param groupDelayNs how long the group policies hold back a sync to collect more commits. With 0,
+ *     the default, commits are grouped without a fixed delay. With {@link #AUTO_DELAY} the log
+ *     chooses
  * @param groupSiblings the minimum number of waiting commits for which {@code groupDelayNs} applies
- *     (default: 5)
+ *     (default: 5, so that a lone writer does not wait)
  * @param groupsInFlight the maximum number of concurrent writes for the pipelined policy. The
  *     policy writes only one group at a time if its own measurements show that this gives lower
  *     latency, or if the file system is copy-on-write (default: 4)

@@ -175,7 +175,7 @@ class GroupKnobTest {
   private static boolean isDelaying() {
     return Thread.getAllStackTraces().values().stream()
         .flatMap(frames -> Stream.of(frames).dropWhile(f -> !f.getMethodName().equals("parkNanos")))
-        .anyMatch(frame -> frame.getMethodName().equals("passAbove"));
+        .anyMatch(frame -> frame.getMethodName().equals("pass"));
   }
 
   @ParameterizedTest

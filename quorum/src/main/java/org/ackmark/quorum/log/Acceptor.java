@@ -17,6 +17,7 @@ import org.ackmark.quorum.log.LogReply.Stands;
 import org.ackmark.quorum.log.Rules.Guard;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service.Replier;
+import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalFailedException;
@@ -319,10 +320,11 @@ final class Acceptor {
     if (records.lastLsn() < 1 || records.lastLsn() <= now.standing().lsnAt(request.level())) {
       return now;
     }
+    AckListener.Brief reached = (_, e) -> replier.reply(acknowledgement(request.term(), e));
     waiting.until(
         records.lastLsn(),
         request.level(),
-        (_, e) -> replier.reply(acknowledgement(request.term(), e)));
+        log().delaysSyncs() ? new CommitBatch(records.payloads().size(), reached) : reached);
     return null;
   }
 

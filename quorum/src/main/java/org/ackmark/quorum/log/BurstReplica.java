@@ -64,7 +64,8 @@ final class BurstReplica implements Service {
         level == Level.SYNCED
             && replica.log().level() != level
             && replica.log().writtenLsn() > replica.log().durableLsn();
-    if (seldom || replica.syncs().needsSeveral(lastLsn, level)) {
+    boolean delayed = level == Level.SYNCED && replica.log().delaysSyncs();
+    if (seldom || delayed || replica.syncs().needsSeveral(lastLsn, level)) {
       all.stream().filter(each -> each.level == level).forEach(this::handOver);
       return;
     }
@@ -89,7 +90,10 @@ final class BurstReplica implements Service {
     }
   }
 
-  /** Leaves long syncs to the log's thread, so that this one goes on answering the leader. */
+  /**
+   * Leaves long or delayed syncs to the log's thread, so that this one goes on answering the
+   * leader.
+   */
   private void handOver(Awaited request) {
     try {
       replica.syncs().await(request.lsn, request.level, request.reached);

@@ -29,6 +29,7 @@ final class FollowerFeed {
   private final Retention retention;
   private final Portion portion;
   private final InFlightRequests flights;
+  private final CommitCounter.Cursor commits;
 
   private ReplicaStatus standing; // null before the first reply
   private boolean greeted; // has reported how much of the term's history it has
@@ -49,6 +50,7 @@ final class FollowerFeed {
     this.retention = new Retention(lead.tail, cluster.options().tailBytes());
     this.portion = new Portion(cluster);
     this.flights = new InFlightRequests(cluster.options().windowBytes());
+    this.commits = lead.commits.cursor();
   }
 
   /** The follower's state if it has adopted the term, or null. */
@@ -142,7 +144,19 @@ final class FollowerFeed {
       return false;
     }
     retention.end();
-    return !records.get().payloads().isEmpty() && send(records.get(), level);
+    return !records.get().payloads().isEmpty() && sendAsCommits(records.get(), level);
+  }
+
+  /**
+   * A follower counts each record of a request for SYNCED as a commit. So any further records go
+   * ahead in a request of their own, or a lone writer's transaction would wait for the group delay.
+   */
+  private boolean sendAsCommits(Records records, Level level) {
+    int ahead = level == Level.SYNCED ? records.payloads().size() - commits.take() : 0;
+    if (ahead <= 0 || !lead.commits.isEnabled()) {
+      return send(records, level);
+    }
+    return send(records.first(ahead), Level.RECEIVED) && send(records.after(ahead), level);
   }
 
   /** Requests a higher level for records that were sent before a caller wanted that level. */

@@ -60,6 +60,8 @@ final class Leadership {
   final TermWatermarks marks;
   final RosterKeeper keeper;
   final AwaitedLsns wanted = new AwaitedLsns();
+  final CommitCounter commits;
+  private final CommitCounter.Cursor ownCommits;
   private final List<FollowerLink> links;
   private final Object appending = new Object();
   private final AtomicBoolean sending = new AtomicBoolean(); // the network thread is about to
@@ -86,6 +88,8 @@ final class Leadership {
     this.history = history;
     this.rules = rules;
     this.events = events;
+    this.commits = new CommitCounter(own.log().delaysSyncs());
+    this.ownCommits = commits.cursor();
     this.tail = new Tail(history.lastLsn(), cluster.options().tailBytes());
     this.marks = new TermWatermarks(term, own, tail, cluster.quorum(), rules);
     this.keeper = new RosterKeeper(cluster, enrolment, rules);
@@ -251,7 +255,8 @@ final class Leadership {
     }
     wanted.raise(level, lsn);
     sendWanted(); // first, because the followers' way is the longer one
-    BatchListener reached = (_, failure) -> ownReached(failure);
+    int commits = level == Level.SYNCED ? ownCommits.take() : 1;
+    BatchListener reached = new CommitBatch(commits, (_, failure) -> ownReached(failure));
     try {
       own.syncs().await(lsn, level, reached);
     } catch (IllegalArgumentException e) {

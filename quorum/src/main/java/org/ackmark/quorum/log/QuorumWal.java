@@ -225,6 +225,12 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
     return leader.isCompletionThread();
   }
 
+  /** {@inheritDoc} Judged by the leader's own log. */
+  @Override
+  public boolean delaysSyncs() {
+    return own.log().delaysSyncs();
+  }
+
   /** The quorum's level. */
   @Override
   public Level level() {

@@ -28,6 +28,15 @@ record Records(long firstLsn, List<ByteBuffer> payloads) {
     return firstLsn + payloads.size() - 1;
   }
 
+  Records first(int count) {
+    return new Records(firstLsn, payloads.subList(0, count));
+  }
+
+  /** The records after the first {@code count}. */
+  Records after(int count) {
+    return new Records(firstLsn + count, payloads.subList(count, payloads.size()));
+  }
+
   long weight() {
     long bytes = 0;
     for (ByteBuffer payload : payloads) {

@@ -257,7 +257,8 @@ public final class Replica implements Service, Closeable {
    * as all networks except the simulated one do. The network thread then writes and syncs once for
    * all requests that arrived together, and replies. On a network that does not call it, requests
    * that wait for the log get no reply. A log that {@linkplain Wal#syncsEachCommit syncs each
-   * commit} still syncs each record.
+   * commit} still syncs each record, and one that {@linkplain Wal#delaysSyncs delays its syncs}
+   * makes them on its own thread.
    */
   public Service inBursts() {
     return new BurstReplica(this);

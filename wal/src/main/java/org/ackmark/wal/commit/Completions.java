@@ -127,10 +127,6 @@ final class Completions {
     return 1 << level.ordinal();
   }
 
-  int awaited(Level level) {
-    return Math.max(listeners.awaited(level), brief.awaited(level));
-  }
-
   /**
    * Must be called when a watermark has moved or the log has failed. Calls brief listeners, unless
    * the log has failed: the thread that reports the failure may hold the log's locks.

@@ -20,7 +20,8 @@ import org.ackmark.wal.Level;
  *   <li>If acknowledgement listeners append the next records, the thread that runs the listeners
  *       becomes the leader after it has called them all.
  *   <li>In all other cases, or if the expected records do not arrive in time, the background
- *       committer thread becomes the leader.
+ *       committer thread becomes the leader. It also leads every group that {@link GroupDelay}
+ *       holds back.
  * </ul>
  *
  * <p>LevelDB and PostgreSQL also use a calling thread as the leader. However, they choose the first
@@ -53,7 +54,7 @@ final class GroupCommit implements CommitPolicy {
   GroupCommit(LogCore core) {
     this.core = core;
     this.progress = core.progress();
-    this.delay = new GroupDelay(core);
+    this.delay = core.delay();
     this.committer =
         new Committer(
             progress,
@@ -73,11 +74,10 @@ final class GroupCommit implements CommitPolicy {
       return;
     }
     Epoch epoch = progress.epochOf(lsn);
-    delay.commitArrived();
     while (progress.durableLsn() < lsn) {
       progress.requireWorking();
       epoch.requireKept(lsn);
-      if (mayLead() && leading.compareAndSet(false, true)) {
+      if (mayLead() && takeLeadUnlessDelayed()) {
         leadOwn(lsn);
       } else {
         progress.waiters().await(lsn, epoch, progress.settledCondition(), callCommitter);
@@ -90,6 +90,19 @@ final class GroupCommit implements CommitPolicy {
     return reunion.isOpen()
         ? reunion.isComplete(progress.appendedLsn())
         : !committer.isActive() && progress.waiters().isEmpty() && !Parking.holdsTheOnlyCarrier();
+  }
+
+  /** If this returns false, the caller must call the committer, which leads a delayed group. */
+  private boolean takeLeadUnlessDelayed() {
+    if (!leading.compareAndSet(false, true)) {
+      return false;
+    }
+    if (!delay.holds()) {
+      return true;
+    }
+    reunion.end();
+    leading.set(false);
+    return false;
   }
 
   private final Runnable callCommitter = this::callCommitter;
@@ -131,8 +144,12 @@ final class GroupCommit implements CommitPolicy {
   /** Runs on the completion thread, which is running and has no more listeners to call. */
   private void leadAfterListeners() {
     boolean may = inline && reunion.isOpen() && progress.completions().awaitsOnly(Level.SYNCED);
-    if (!may || !isWanted() || !leading.compareAndSet(false, true)) {
+    if (!may || !isWanted()) {
       alertCommitter(); // it leads instead
+      return;
+    }
+    if (!takeLeadUnlessDelayed()) {
+      callCommitter();
       return;
     }
     try {
@@ -210,7 +227,9 @@ final class GroupCommit implements CommitPolicy {
 
   /** Waits for more commits; returns the number of bytes that were written meanwhile. */
   private long gather() throws IOException {
-    delay.passAbove(progress.durableLsn());
+    if (delay.holds()) {
+      return writeWhileDelaying();
+    }
     if (allReturned() || !progress.waiters().isEmpty()) {
       return 0; // blocked threads need this processor to come back
     }
@@ -219,6 +238,25 @@ final class GroupCommit implements CommitPolicy {
     }
     long budgetNs = linger.spinBudgetNs(Math.max(0, expectedLsn - progress.appendedLsn()));
     return budgetNs == 0 ? 0 : writeWhileGathering(System.nanoTime() + budgetNs);
+  }
+
+  // The delay holds back only the sync, so listeners that wait for a write get it meanwhile.
+  private long writeWhileDelaying() throws IOException {
+    long written = 0;
+    while (written < core.options().groupCapBytes() && delay.holds()) {
+      if (isWriteWanted()) {
+        written += core.write(Long.MAX_VALUE, core.options().groupCapBytes() - written);
+        progress.announceWritten();
+        Parking.rest(); // a thread may still be copying the next record
+      } else {
+        delay.pass(this::isWriteWanted);
+      }
+    }
+    return written;
+  }
+
+  private boolean isWriteWanted() {
+    return progress.completions().lowestAwaited(Level.WRITTEN) != Long.MAX_VALUE;
   }
 
   // Writes what has arrived while other records still come, so that less is left to write before
@@ -242,7 +280,9 @@ final class GroupCommit implements CommitPolicy {
 
   @Override
   public void listenerAdded(Level level) {
-    delay.commitArrived();
+    if (level != Level.SYNCED) {
+      delay.wake();
+    }
     boolean inlineNow = progress.completions().isCurrent();
     if (inline != inlineNow) {
       inline = inlineNow;

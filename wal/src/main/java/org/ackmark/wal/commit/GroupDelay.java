@@ -1,44 +1,58 @@
 package org.ackmark.wal.commit;
 
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.ackmark.wal.Level;
+import org.ackmark.wal.Variant.Policy;
 import org.ackmark.wal.WalOptions;
 
 /**
- * Delays a group commit to collect more commits, if enough commits are already waiting. Like {@code
- * commit_delay} and {@code commit_siblings} in PostgreSQL, but the delay is a maximum: it counts
- * from the oldest waiting commit, and ends when the group is full. It is fixed, or chosen by {@link
- * DelayTrials}.
+ * Decides how long a group's sync is held back to collect more commits, like {@code commit_delay}
+ * and {@code commit_siblings} in PostgreSQL. {@link WalOptions} states the contract. The delay is
+ * fixed, or chosen by {@link DelayTrials}.
  *
- * <p>Only the thread that leads the next group may call {@link #passAbove} and {@link #begun}.
+ * <p>Every thread that could lead a group must first ask {@link #holds}. Only a committer thread
+ * may wait for the delay to pass, because callers, listeners and network threads have other work.
+ * Thread-safe.
  */
 final class GroupDelay {
-  private static final long NONE = Long.MIN_VALUE;
+  /**
+   * How long the writers of the last group count as siblings. Otherwise the first of them to commit
+   * again would find itself alone, and sync at once.
+   */
+  private static final long RETURN_NS = 10_000_000;
 
   private final Progress progress;
   private final AppendRing ring;
+  private final boolean pipelined;
   private final long fixedNs;
   private final DelayTrials trials; // null if the delay is fixed
   private final int siblings;
   private final int capBytes;
-
-  // A race can only make this earlier than the truth, or NONE, and so a delay shorter.
-  private volatile long oldestNs = NONE;
-  private volatile boolean ended;
   private volatile Thread sleeper;
-  private volatile long lastEndNs; // of a sync; only for the trials, like the next field
-  private long lastBeginNs;
 
-  GroupDelay(LogCore core) {
-    this.progress = core.progress();
-    this.ring = core.ring();
-    this.fixedNs = core.options().groupDelayNs();
+  // guarded by this
+  private long dueLsn; // records up to here are no longer held back
+  private long newestLsn; // of the commits so far
+  private long oldestNs; // arrival of the oldest commit that no group has taken
+  private long arrivedCommits;
+  private long servedCommits;
+  private boolean lastHadSiblings; // when the last sync ended
+  private long lastBeginNs;
+  private long lastEndNs;
+
+  GroupDelay(WalOptions options, AppendRing ring, Progress progress) {
+    this.progress = progress;
+    this.ring = ring;
+    this.pipelined = options.variant().policy() == Policy.PIPELINED_GROUP;
+    boolean groups = pipelined || options.variant().policy() == Policy.GROUP;
+    this.fixedNs = groups ? options.groupDelayNs() : 0;
     this.trials = fixedNs == WalOptions.AUTO_DELAY ? new DelayTrials() : null;
-    this.siblings = core.options().groupSiblings();
-    this.capBytes = core.options().groupCapBytes();
+    this.siblings = options.groupSiblings();
+    this.capBytes = options.groupCapBytes();
   }
 
-  private boolean isSet() {
+  boolean isSet() {
     return fixedNs != 0;
   }
 
@@ -47,43 +61,75 @@ final class GroupDelay {
     return trials == null ? fixedNs : trials.delayNs();
   }
 
-  /** Must be called for each commit that begins to wait. */
-  void commitArrived() {
-    if (isSet()) {
-      if (oldestNs == NONE) {
-        oldestNs = System.nanoTime();
-      }
-      if (sleeper != null && isFull()) {
-        wake();
-      }
+  /** Notes commits that are about to wait for a record, before the policy can see them. */
+  void commitsArrived(long lsn, Level level, int commits) {
+    if (!isSet() || level != Level.SYNCED) {
+      return;
     }
-  }
-
-  /** Ends the present or the next delay, for a thread that can't go on before the group does. */
-  void end() {
-    if (isSet()) {
-      ended = true;
+    synchronized (this) {
+      if (newestLsn <= progress.durableLsn()) {
+        servedCommits = arrivedCommits;
+      }
+      arrivedCommits += commits;
+      awaited(lsn);
+    }
+    if (sleeper != null && isFull()) {
       wake();
     }
   }
 
-  private void wake() {
+  private void awaited(long lsn) {
+    if (!isCollecting()) {
+      oldestNs = System.nanoTime();
+    }
+    newestLsn = Math.max(newestLsn, lsn);
+  }
+
+  /** Whether a commit waits for a group that has not begun. */
+  private boolean isCollecting() {
+    return newestLsn > Math.max(dueLsn, takenLsn());
+  }
+
+  /** The last record that needs no further group. */
+  private long takenLsn() {
+    return pipelined ? ring.nextLsn() - 1 : progress.durableLsn();
+  }
+
+  /** Ends the delay of the records appended so far, for a thread that can't go on without them. */
+  void end() {
+    if (isSet()) {
+      synchronized (this) {
+        dueLsn = progress.appendedLsn();
+      }
+      wake();
+    }
+  }
+
+  /** Must be called after a truncation, because LSNs are used again. */
+  synchronized void truncated() {
+    dueLsn = 0;
+    newestLsn = 0;
+  }
+
+  /** Makes the thread in {@link #pass} check its conditions again. */
+  void wake() {
     Thread thread = sleeper;
     if (thread != null) {
       LockSupport.unpark(thread);
     }
   }
 
-  /** Blocks for the rest of the delay of the commits above {@code lsn}. */
-  void passAbove(long lsn) {
-    long sinceNs = oldestNs;
-    long delayNs = delayNs();
-    if (sinceNs == NONE || delayNs == 0 || waitingAbove(lsn) < siblings) {
-      return;
-    }
+  /** Whether the next group must not begin yet. */
+  boolean holds() {
+    return isSet() && leftNs() > 0;
+  }
+
+  /** Blocks a committer thread until the next group may begin, or {@code hasWork} is true. */
+  void pass(BooleanSupplier hasWork) {
     sleeper = Thread.currentThread();
     try {
-      for (long leftNs; (leftNs = delayNs - (System.nanoTime() - sinceNs)) > 0 && mayWait(); ) {
+      for (long leftNs; (leftNs = leftNs()) > 0 && !hasWork.getAsBoolean(); ) {
+        Thread.interrupted(); // a listener may have set it, and park would return at once
         LockSupport.parkNanos(this, leftNs);
       }
     } finally {
@@ -91,47 +137,67 @@ final class GroupDelay {
     }
   }
 
-  private boolean mayWait() {
-    return !ended && !isFull() && progress.isWorking() && !Thread.currentThread().isInterrupted();
+  private synchronized long leftNs() {
+    boolean wanted = !progress.waiters().isEmpty() || progress.completions().awaits(Level.SYNCED);
+    boolean ending = progress.isClosing() || !progress.isWorking();
+    if (dueLsn > takenLsn() || progress.appendedLsn() <= takenLsn() || isFull() || ending) {
+      return 0;
+    }
+    if (!isCollecting()) {
+      if (!wanted) {
+        return 0; // the group is only for waits below SYNCED
+      }
+      awaited(progress.appendedLsn()); // a listener has appended, and is about to commit
+    }
+    long nowNs = System.nanoTime();
+    long leftNs = delayNs() - (nowNs - oldestNs);
+    if (waitingAbove(progress.durableLsn()) >= siblings) {
+      return leftNs;
+    }
+    return lastHadSiblings ? Math.min(leftNs, RETURN_NS - (nowNs - lastEndNs)) : 0;
   }
 
   /**
    * Notes that a group is about to be written. Commits that do not fit into it keep their age.
    *
-   * @return what {@link #synced} needs; null unless the log chooses its delay
+   * @return what {@link #synced} needs; null without a delay
    */
   Begun begun() {
-    if (!isSet()) {
-      return null;
-    }
-    long sinceNs = oldestNs;
-    ended = false;
+    return isSet() ? begin() : null;
+  }
+
+  private synchronized Begun begin() {
+    long nowNs = System.nanoTime();
+    long fromNs = isCollecting() ? oldestNs : nowNs;
     if (!isFull()) {
-      oldestNs = NONE;
-    }
-    if (trials == null) {
-      return null;
+      dueLsn = progress.appendedLsn(); // even if the end of a segment splits the group
     }
     // A stall of the last sync may have stopped the writers too, and then no commit came meanwhile.
-    long nowNs = System.nanoTime();
-    long fromNs = sinceNs == NONE ? nowNs : sinceNs;
     boolean busy = lastBeginNs != 0 && fromNs - lastEndNs < lastEndNs - lastBeginNs;
-    Begun group = new Begun(busy ? lastBeginNs : fromNs, nowNs);
+    Begun group =
+        new Begun(busy ? lastBeginNs : fromNs, nowNs, progress.durableLsn(), arrivedCommits);
     lastBeginNs = nowNs;
     return group;
   }
 
-  /** A group that took the commits from {@code fromNs} on, and began at {@code atNs}. */
-  record Begun(long fromNs, long atNs) {}
+  /**
+   * A group that took the commits from {@code fromNs} on, and began at {@code atNs}. The other
+   * components are the log's state at that time.
+   */
+  record Begun(long fromNs, long atNs, long durableLsn, long arrivedCommits) {}
 
-  /** Notes that a group is durable. */
+  /** Notes that a group's sync has ended. Must be called before its commits are acknowledged. */
   void synced(Begun group) {
-    if (isSet() && progress.appendedLsn() <= progress.durableLsn()) {
-      oldestNs = NONE; // a commit may have come after its record was taken
+    if (group == null) {
+      return;
     }
-    if (group != null) {
-      long nowNs = System.nanoTime();
+    long nowNs = System.nanoTime();
+    synchronized (this) {
+      lastHadSiblings = waitingAbove(group.durableLsn) >= siblings;
       lastEndNs = nowNs;
+      servedCommits = Math.max(servedCommits, group.arrivedCommits);
+    }
+    if (trials != null) {
       trials.synced(group.fromNs, group.atNs, nowNs);
     }
   }
@@ -140,10 +206,8 @@ final class GroupDelay {
     return ring.pendingBytes() + ring.oversizedBytes() >= capBytes;
   }
 
-  /** Approximate; there can be fewer commits than appended records. */
+  /** Several waits for one record count once. */
   private long waitingAbove(long lsn) {
-    long commits =
-        progress.completions().awaited(Level.SYNCED) + (long) progress.waiters().count(siblings);
-    return Math.min(commits, progress.appendedLsn() - lsn);
+    return Math.clamp(progress.appendedLsn() - lsn, 0, arrivedCommits - servedCommits);
   }
 }

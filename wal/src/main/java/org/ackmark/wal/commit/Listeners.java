@@ -46,10 +46,6 @@ final class Listeners {
     return !queue(level).isEmpty();
   }
 
-  int awaited(Level level) {
-    return queue(level).size();
-  }
-
   /** The lowest LSN with a listener above the watermark; {@link Long#MAX_VALUE} for none. */
   long lowestAwaited(Level level) {
     return queue(level).lowestAwaited();

@@ -34,6 +34,7 @@ final class LogCore {
   private final boolean syncsOnWrite;
   private final AppendRing ring;
   private final Progress progress;
+  private final GroupDelay delay;
   private final Fault fault;
   private final Object syncLock = new Object();
   private final Object ioLock = new Object();
@@ -46,6 +47,7 @@ final class LogCore {
     this.syncsOnWrite = options.variant().fileMethod().syncsOnWrite();
     this.ring = new AppendRing(options.bufferBytes(), lastLsn);
     this.progress = new Progress(ring, lastLsn);
+    this.delay = new GroupDelay(options, ring, progress);
     this.fault = ring.fault();
     this.entries = new EntryWriter(options, blockBytes, ring, progress, segment);
   }
@@ -60,6 +62,10 @@ final class LogCore {
 
   Progress progress() {
     return progress;
+  }
+
+  GroupDelay delay() {
+    return delay;
   }
 
   WalCounters counters(long appends) {
@@ -308,6 +314,7 @@ final class LogCore {
       locked(() -> {
         entries.continueIn(cut.of(entries.segment()).writer(), lastLsn);
         progress.cutAfter(keptLsn, lastLsn);
+        delay.truncated();
       });
     }
     progress.announce();

@@ -20,7 +20,7 @@ import org.ackmark.wal.Level;
  *
  * <p>The committer threads use the Leader/Followers pattern: one thread collects a group, hands the
  * collecting role to another thread, and writes the group. A blocking caller that finds no write in
- * flight writes its group itself.
+ * flight writes its group itself, unless {@link GroupDelay} holds it back.
  */
 final class PipelinedGroup implements CommitPolicy {
   private static final long SPIN_NS = 50_000;
@@ -46,7 +46,7 @@ final class PipelinedGroup implements CommitPolicy {
   PipelinedGroup(LogCore core) {
     this.core = core;
     this.progress = core.progress();
-    this.delay = new GroupDelay(core);
+    this.delay = core.delay();
     this.groups = core.options().groupsInFlight();
     this.endedLsn = progress.durableLsn();
     this.idleCount = groups;
@@ -66,13 +66,20 @@ final class PipelinedGroup implements CommitPolicy {
   @Override
   public void await(long lsn, Level level) throws IOException, InterruptedException {
     Epoch epoch = progress.epochOf(lsn);
-    delay.commitArrived();
+    endDelayBelowSynced(level);
     while (progress.durableLsn() < lsn) {
       progress.requireWorking();
       epoch.requireKept(lsn);
-      if (!allIdle() || Parking.holdsTheOnlyCarrier() || !writeDelayedGroup()) {
+      if (!allIdle() || Parking.holdsTheOnlyCarrier() || !writeGroupUnlessDelayed()) {
         progress.waiters().await(lsn, epoch, progress.settledCondition(), callCommitter);
       }
+    }
+  }
+
+  /** A wait for a write is never delayed, and here each write is a sync. */
+  private void endDelayBelowSynced(Level level) {
+    if (level != Level.SYNCED) {
+      delay.end();
     }
   }
 
@@ -109,12 +116,26 @@ final class PipelinedGroup implements CommitPolicy {
     return gathering.compareAndSet(false, true) && writeGathered();
   }
 
-  /** Like {@link #writeGroup}, but first waits for more commits if the options say so. */
+  /** Like {@link #writeGroup}, but leaves a delayed group to a committer, which must be called. */
+  private boolean writeGroupUnlessDelayed() throws IOException {
+    if (!gathering.compareAndSet(false, true)) {
+      return false;
+    }
+    if (delay.holds()) {
+      gathering.set(false);
+      return false;
+    }
+    return writeGathered();
+  }
+
+  /** Like {@link #writeGroup}, but first waits for the delay. Only for a committer thread. */
   private boolean writeDelayedGroup() throws IOException {
     if (!gathering.compareAndSet(false, true)) {
       return false;
     }
-    delay.passAbove(core.ring().nextLsn() - 1);
+    if (delay.holds()) {
+      delay.pass(() -> false);
+    }
     return writeGathered();
   }
 
@@ -126,8 +147,7 @@ final class PipelinedGroup implements CommitPolicy {
       staged = stage(group);
       if (staged) {
         callCommitter(); // for records that were appended meanwhile
-        write(group);
-        delay.synced(begun);
+        write(group, begun);
       }
     } finally {
       put(group);
@@ -172,11 +192,12 @@ final class PipelinedGroup implements CommitPolicy {
     }
   }
 
-  private void write(StagedGroup group) throws IOException {
+  private void write(StagedGroup group, GroupDelay.Begun begun) throws IOException {
     boolean moved;
     try {
       long startNs = System.nanoTime();
       group.write();
+      delay.synced(begun);
       moved = ended(group.firstLsn(), group.lastLsn(), startNs);
     } catch (Throwable e) {
       progress.fault.thrown = e;
@@ -236,7 +257,7 @@ final class PipelinedGroup implements CommitPolicy {
 
   @Override
   public void listenerAdded(Level level) {
-    delay.commitArrived();
+    endDelayBelowSynced(level);
     callCommitter();
   }
 

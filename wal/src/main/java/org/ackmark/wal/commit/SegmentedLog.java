@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.AcknowledgesByWatermark;
+import org.ackmark.wal.BatchListener;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
@@ -180,6 +181,7 @@ public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
     progress.completions().requireMayWait("await");
     try {
       progress.requireWorking();
+      core.delay().commitsArrived(lsn, level, 1);
       policy.await(lsn, level);
     } catch (IOException e) {
       if (progress.isWorking() || lsn > progress.lsnAt(level)) {
@@ -199,6 +201,8 @@ public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
     progress.requireOpen();
     if (lsn > progress.lsnAt(level)) {
       progress.requireWorking();
+      int commits = listener instanceof BatchListener batch ? Math.max(1, batch.commits()) : 1;
+      core.delay().commitsArrived(lsn, level, commits);
     }
     progress.completions().add(lsn, epoch, level, listener);
     try {
@@ -220,6 +224,11 @@ public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
   @Override
   public boolean syncsEachCommit() {
     return policy instanceof PerCommitSync;
+  }
+
+  @Override
+  public boolean delaysSyncs() {
+    return core.delay().isSet();
   }
 
   @Override
