@@ -53,7 +53,7 @@ public final class LoadSession extends RateExperiment {
 
   @Override
   public Identity identity() {
-    int version = MeasurementMethod.OPEN_LOOP.version();
+    int version = MeasurementMethod.OPEN_LOOP.version(plan.subjects());
     return new Identity(version, LoadMetrics.BENCHMARK, plan.resolvedTree(), plan.seed());
   }
 

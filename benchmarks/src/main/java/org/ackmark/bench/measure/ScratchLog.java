@@ -54,7 +54,7 @@ record ScratchLog(Assignment assignment) implements AutoCloseable {
     Path directory = newDirectory();
     MeasuredLog small =
         new MeasuredLog(
-            small(log.options()),
+            small(log.options(), real.writers()),
             log.foreignLog(),
             directory.toString(),
             Math.min(log.recordBytes(), MAX_RECORD_BYTES),
@@ -70,13 +70,15 @@ record ScratchLog(Assignment assignment) implements AutoCloseable {
     return Optional.of(new ScratchLog(scratch.withWarmUpBytes(bytes).withBytes(0)));
   }
 
-  private static WalOptions small(WalOptions real) {
+  /** Syncs in memory are too fast to gather siblings, so it needs none if the real log has them. */
+  private static WalOptions small(WalOptions real, int writers) {
+    int siblings = real.groupSiblings();
     return real.withSegmentBytes(Math.min(real.segmentBytes(), SEGMENT_BYTES))
         .withPreallocation(real.preallocation(), SPARE_SEGMENTS)
         .withGroup(
             real.groupCapBytes(),
             Math.min(real.groupDelayNs(), MAX_GROUP_DELAY_NS),
-            Math.min(real.groupSiblings(), 1));
+            writers < siblings ? siblings : Math.min(siblings, 1));
   }
 
   /** Creates a directory in shared memory. If this process is killed, a later one removes it. */

@@ -69,7 +69,8 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     profile.put("disturbedInTurnsAbovePercent", Disturbance.MAX_TIME_SLICED_PERCENT);
     plan.question().putInto(profile);
     MeasurementMethod method = (hosts == null ? plan.reuse() : hosts.reuse()).method();
-    return new Identity(method.version(), plan.profile().name(), profile, plan.schedule().seed());
+    int version = method.version(plan.profile().points().stream().map(it -> it.log()).toList());
+    return new Identity(version, plan.profile().name(), profile, plan.schedule().seed());
   }
 
   @Override

@@ -94,6 +94,15 @@ class JvmReuseTest {
     assertTrue(method.version() > 14);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0s, 24", "1ms, 32", "auto, 32"})
+  void shouldStartABaselineAgainOnlyIfItHasAGroupDelay(String delay, int version) {
+    var points = ProfileReader.read("gate", List.of("group.maxDelay=" + delay)).points();
+    assertEquals(
+        version,
+        MeasurementMethod.JVM_PER_LOG.version(points.stream().map(it -> it.log()).toList()));
+  }
+
   @Test
   void shouldNotFillAHugeStoreForEachWindowUnlessTheUserAsksForIt() {
     assertEquals(1000, keys("workloads.recordBytes=64KiB"));

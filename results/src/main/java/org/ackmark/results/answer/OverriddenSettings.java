@@ -72,8 +72,8 @@ public final class OverriddenSettings {
       return Optional.of(
           "async.interval has no effect at level synced, where each commit waits for a sync");
     }
-    int logs = Replication.of(row.point()).map(Replication::replicas).orElse(row.point().shards());
-    double bytesPerNs = row.cost().bytesPerCommit() * row.cost().commitsPerSecond() / logs / 1e9;
+    int logs = logs(row);
+    double bytesPerNs = bytesPerNs(row);
     long intervalNs = knob(settings, "intervalNs");
     long lagNs = knob(settings, "lagNs");
     long lagBytes = knob(settings, "lagBytes");
@@ -120,13 +120,24 @@ public final class OverriddenSettings {
           "group.maxDelay has no effect with fewer than %s writers%s (group.siblings)"
               .formatted(siblings, settings.point().shards() > 1 ? " per shard" : ""));
     }
-    // Commits that arrive evenly during a delay wait for half of it, and then for their sync.
-    Long p50Ns = row.latency().p50Ns();
-    return row.point().guarantee() == Guarantee.POWER_LOSS && p50Ns != null && 2 * p50Ns < delayNs
-        ? Optional.of(
-            "With %s, most commits skip group.maxDelay, which is only a maximum"
-                .formatted(row.point().loadWords()))
-        : Optional.empty();
+    if (delayNs > 0 && row.point().guarantee() != Guarantee.POWER_LOSS) {
+      return Optional.of("group.maxDelay has no effect unless commits wait for a sync");
+    }
+    long capBytes = knob(settings, "groupCapBytes");
+    boolean fills = capBytes > 0 && bytesPerNs(row) * delayNs >= capBytes;
+    return Optional.of(
+            "Groups are full before group.maxDelay is over: group.maxBytes is "
+                + Quantities.size(capBytes))
+        .filter(_ -> fills);
+  }
+
+  private static int logs(Summary row) {
+    return Replication.of(row.point()).map(Replication::replicas).orElse(row.point().shards());
+  }
+
+  /** What each log writes. */
+  private static double bytesPerNs(Summary row) {
+    return row.cost().bytesPerCommit() * row.cost().commitsPerSecond() / logs(row) / 1e9;
   }
 
   private static long knob(Observation observation, String name) {

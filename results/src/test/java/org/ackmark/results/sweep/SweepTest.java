@@ -270,14 +270,13 @@ class SweepTest {
   }
 
   @Test
-  void shouldSayIfMostGroupsSkipTheirDelay() {
-    for (long ms : List.of(1L, 10L)) {
-      add(
-          log("group-" + ms + "ms", 64),
-          1_000,
-          it -> it.withKnobs(Parameters.of(Map.of("groupDelayNs", ms * MS, "groupSiblings", 5))));
+  void shouldSayIfGroupsAreFullBeforeTheirDelayIsOver() {
+    for (long ms : List.of(1L, 1_000L)) {
+      Map<String, Object> knobs =
+          Map.of("groupDelayNs", ms * MS, "groupSiblings", 5, "groupCapBytes", 8 << 10);
+      add(log("group-" + ms + "ms", 64), 1_000, it -> it.withKnobs(Parameters.of(knobs)));
     }
-    assertTrue(text("").contains("only a maximum. This affects group-10ms."), text(""));
+    assertTrue(text("").contains("maxBytes is 8 KiB. This affects group-1000ms."), text(""));
   }
 
   private void addShards(String log, double slowestShare) {

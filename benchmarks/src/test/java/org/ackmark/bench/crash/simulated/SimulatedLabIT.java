@@ -21,6 +21,7 @@ import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code -Dcrash.states=100000} tries more states than the build does, and of every variant. */
@@ -61,7 +62,18 @@ class SimulatedLabIT {
   @ParameterizedTest
   @MethodSource("variants")
   void shouldLoseNoMoreThanIsPromised(Variant variant) throws Exception {
-    TestedLog subject = SimulatedLab.small(TestedLog.of(WalOptions.of(variant)));
+    requireNoMoreLossThanPromised(WalOptions.of(variant));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"GROUP", "GROUP_DIRECT"})
+  void shouldLoseNothingWithAGroupDelay(Variant variant) throws Exception {
+    requireNoMoreLossThanPromised(WalOptions.of(variant).withGroup(1 << 20, 200_000, 0));
+  }
+
+  private void requireNoMoreLossThanPromised(WalOptions options) throws Exception {
+    Variant variant = options.variant();
+    TestedLog subject = SimulatedLab.small(TestedLog.of(options));
     Failures failures = new Failures(folder);
 
     CrashOutcome outcome = outcome(subject, failures, false, seed(variant));
