@@ -76,6 +76,10 @@ public final class GroupedLog implements AckTrackingLog {
       return -1;
     }
 
+    /**
+     * The last call. Unlike {@link #write}, it runs without this object's monitor, so it may wait
+     * for a thread that needs the monitor.
+     */
     @Override
     void close() throws IOException;
   }
@@ -94,6 +98,7 @@ public final class GroupedLog implements AckTrackingLog {
   private final Thread committer;
   private RecordGroup filling = new RecordGroup(); // guarded by this
   private volatile boolean closed;
+  private boolean storeClosed; // guarded by the store
   private volatile boolean listened; // the last writer added a listener, and did not block
   private final WaitHistory idleSpins = new WaitHistory(); // used by the committer, like the next
   private final WaitHistory waitsForWriters = new WaitHistory();
@@ -287,16 +292,23 @@ public final class GroupedLog implements AckTrackingLog {
     }
   }
 
-  /** One caller's interrupt must not close a channel that all callers need. */
   private void callStore(LibraryCall call) throws Exception {
     synchronized (store) {
-      boolean interrupted = Thread.interrupted();
-      try {
-        call.run();
-      } finally {
-        if (interrupted) {
-          Thread.currentThread().interrupt();
-        }
+      if (storeClosed) {
+        throw new IOException("the log is closed");
+      }
+      callUninterrupted(call);
+    }
+  }
+
+  /** One caller's interrupt must not close a channel that all callers need. */
+  private static void callUninterrupted(LibraryCall call) throws Exception {
+    boolean interrupted = Thread.interrupted();
+    try {
+      call.run();
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
       }
     }
   }
@@ -338,6 +350,12 @@ public final class GroupedLog implements AckTrackingLog {
     }
     LockSupport.unpark(committer);
     Joining.uninterruptibly(committer);
-    LibraryCall.attempt(() -> callStore(store::close));
+    synchronized (store) { // waits for a call in progress
+      if (storeClosed) {
+        return;
+      }
+      storeClosed = true;
+    }
+    LibraryCall.attempt(() -> callUninterrupted(store::close));
   }
 }

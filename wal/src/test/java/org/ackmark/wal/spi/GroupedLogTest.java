@@ -1,6 +1,7 @@
 package org.ackmark.wal.spi;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.wal.RecordVisitor;
@@ -168,5 +170,68 @@ class GroupedLogTest {
 
       log.await(log.append(ByteBuffer.allocate(1)));
     }
+  }
+
+  /** Runs a step in its {@code close}, and counts the calls that follow its opening. */
+  private static final class Closing implements GroupedLog.Store {
+    private final AtomicLong calls = new AtomicLong();
+    private LibraryCall step;
+
+    @Override
+    public long records() {
+      return 0;
+    }
+
+    @Override
+    public void write(RecordGroup group) {
+      calls.incrementAndGet();
+    }
+
+    @Override
+    public void replay(RecordVisitor visitor) {
+      calls.incrementAndGet();
+    }
+
+    @Override
+    public void close() throws IOException {
+      calls.incrementAndGet();
+      LibraryCall.attempt(step);
+    }
+  }
+
+  @Test
+  void shouldCloseTheStoreWithoutItsMonitorOrAnInterrupt() throws Exception {
+    Closing closing = new Closing();
+    closing.step =
+        () -> {
+          assertFalse(Thread.holdsLock(closing), "a thread that it waits for may need the monitor");
+          assertFalse(Thread.currentThread().isInterrupted());
+        };
+    GroupedLog log = new GroupedLog(closing);
+    Thread.currentThread().interrupt();
+    try {
+      log.close();
+    } finally {
+      assertTrue(Thread.interrupted());
+    }
+    assertEquals(1, closing.calls.get());
+  }
+
+  @Test
+  void shouldNotCallAStoreThatIsBeingClosed() throws Exception {
+    Closing closing = new Closing();
+    GroupedLog log = new GroupedLog(closing);
+    FutureTask<?> other =
+        new FutureTask<>(() -> {
+          log.close();
+          return assertThrows(IOException.class, () -> log.replay((_, _) -> {}));
+        });
+    closing.step =
+        () -> {
+          Thread.ofPlatform().daemon().start(other);
+          other.get(20, TimeUnit.SECONDS);
+        };
+    log.close();
+    assertEquals(1, closing.calls.get());
   }
 }
