@@ -134,7 +134,7 @@ final class Installer {
   }
 
   LogReply read(LogRequest.FetchSnapshot request, int maxBytes) throws IOException {
-
+    stored.ifPresent(StoredSnapshot::suspect); // the leader checks it, but does not report damage
     try {
       Source source =
           request.offset() == 0 || stored.isEmpty() ? openNewest() : open(request.lsn());

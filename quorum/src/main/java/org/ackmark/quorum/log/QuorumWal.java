@@ -81,7 +81,7 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
 
   /**
    * Starts the log as its leader, on the threads of the network. Blocks only for the leader's own
-   * disk.
+   * disk, from which a replica that has been a follower reads its whole snapshot.
    *
    * @param own this node's replica, connected to the network. The log closes it, except when the
    *     start fails
@@ -97,6 +97,13 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
 
   static CompletionStage<QuorumWal> start(LogCluster cluster, Replica own, Rules rules) {
     QuorumWal log = new QuorumWal(cluster, own, rules);
+    try {
+      if (own.snapshot().isPresent()) { // a node whose store can't open must depose no leader
+        own.snapshot().get().examineIfRested();
+      }
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
     return log.leader.start(Optional.empty()).thenApply(_ -> log);
   }
 
@@ -256,6 +263,12 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
   @Override
   public void requireCurrent() throws IOException {
     var _ = leader.requireWorking();
+  }
+
+  /** {@inheritDoc} If it is damaged, {@link #replicas} will say so. */
+  @Override
+  public void suspectSnapshot() {
+    own.snapshot().ifPresent(StoredSnapshot::suspect);
   }
 
   /** {@inheritDoc} That of this node's replica. */

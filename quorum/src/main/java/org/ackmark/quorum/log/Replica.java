@@ -91,7 +91,13 @@ public final class Replica implements Service, Closeable {
       TermFile.Content stored = ReplicaFiles.load(shared, log, hadSegment, snapshots, rules);
       Optional<StoredSnapshot> snapshot =
           snapshots
-              ? Optional.of(new StoredSnapshot(shared, log, workers.background()))
+              ? Optional.of(
+                  new StoredSnapshot(
+                      shared,
+                      log,
+                      workers.background(),
+                      rules.snapshotRest(workers),
+                      System::nanoTime))
               : Optional.empty();
       Installer installer = new Installer(log, copies, snapshot, incoming, rules);
       TermedLog copy =

@@ -1,6 +1,7 @@
 package org.ackmark.quorum.log;
 
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import org.ackmark.quorum.Quorum;
@@ -43,6 +44,15 @@ class Rules {
    */
   int rememberedTerms() {
     return 240;
+  }
+
+  /**
+   * The time before each background check of a snapshot. A simulation gets none, because the time
+   * is that of the real clock, which a simulation does not advance.
+   */
+  Duration snapshotRest(Workers workers) {
+    boolean simulated = workers instanceof ExecutorWorkers && !workers.mayBlock();
+    return simulated ? Duration.ZERO : Duration.ofHours(6);
   }
 
   /** Returns a number that no other log, directory or opening has; never 0. */

@@ -119,6 +119,7 @@ final class SnapshotSender {
 
   /** Records go on meanwhile. Each attempt costs the link and both disks up to a whole snapshot. */
   private void pause(String reason) {
+    lead.own.snapshot().ifPresent(StoredSnapshot::suspect); // only the receiver checks the bytes
     end();
     trouble = reason;
     pauseTicks = Math.clamp(2L * pauseTicks, 1, MAX_PAUSE_TICKS);

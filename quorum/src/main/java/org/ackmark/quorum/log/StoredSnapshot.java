@@ -3,12 +3,14 @@ package org.ackmark.quorum.log;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
@@ -20,8 +22,9 @@ import org.ackmark.wal.store.StoreRecord;
 
 /**
  * Knows which snapshot in a replica's directory can stand for discarded records. It checks the file
- * when the replica opens, and then again and again in the background, where it reads the device. A
- * damaged file counts as none, but stays until a sound one replaces it.
+ * when the replica opens, and then in background passes, which read the device. A rest precedes
+ * each pass, unless a user of the file {@linkplain #suspect suspects} it. A damaged file counts as
+ * none, but stays until a sound one replaces it.
  *
  * <p>Thread-safe. Methods that throw {@link IOException} block on disk I/O.
  */
@@ -39,9 +42,13 @@ final class StoredSnapshot {
   private final Wal log;
   private final SnapshotCopies copies;
   private final Executor background;
+  private final long restNs;
+  private final LongSupplier clockNs;
   private final AtomicInteger ticks = new AtomicInteger();
   private final AtomicBoolean stepping = new AtomicBoolean();
   private final AtomicInteger losses = new AtomicInteger();
+
+  private volatile long suspectedLsn; // of a snapshot whose next pass must not wait; or 0
 
   // written under this
   private volatile long lsn;
@@ -51,10 +58,19 @@ final class StoredSnapshot {
   private volatile boolean sampled; // that look has found records
   private SnapshotCopies.Check check; // null between two passes
   private volatile IOException obstacle; // has kept the check from looking for long; or null
+  private long dueNs; // when the next pass may begin
   private int failedSteps;
   private boolean closed;
 
+  /** Without a rest between passes. */
   StoredSnapshot(Disk disk, Wal log, Executor background) throws IOException {
+    this(disk, log, background, Duration.ZERO, System::nanoTime);
+  }
+
+  StoredSnapshot(Disk disk, Wal log, Executor background, Duration rest, LongSupplier clockNs)
+      throws IOException {
+    this.restNs = rest.toNanos();
+    this.clockNs = clockNs;
     this.disk = disk;
     this.log = log;
     this.copies = new SnapshotCopies(UnreadableFileException.thrownBy(disk));
@@ -157,6 +173,18 @@ final class StoredSnapshot {
         found == null && soundLsn < deletedLsn && isOfStore() ? missing(deletedLsn) : found);
   }
 
+  /** Ends the rest, because a use of the snapshot may have met damage. Does not block. */
+  void suspect() {
+    suspectedLsn = lsn;
+  }
+
+  /** Reads the whole snapshot, if the replica has served a leader since it was last examined. */
+  synchronized void examineIfRested() throws IOException {
+    if (!closed && restNs > 0 && lsn > 0 && ticks.get() != 0) {
+      examine(0);
+    }
+  }
+
   static CorruptSnapshotException missing(long lsn) {
     return new CorruptSnapshotException(
         String.format(Locale.ROOT, "snapshot-%020d", lsn), 0, "the snapshot is missing");
@@ -175,6 +203,7 @@ final class StoredSnapshot {
     damage = found;
     lsn = soundLsn;
     check = null;
+    dueNs = clockNs.getAsLong() + restNs;
     ticks.set(0);
     losses.addAndGet(lost ? 1 : 0); // last, so that the next session reports the lower LSN
   }
@@ -213,10 +242,19 @@ final class StoredSnapshot {
   private boolean advance() throws IOException {
     try {
       if (check == null) {
+        if (suspectedLsn != lsn && clockNs.getAsLong() - dueNs < 0) {
+          var _ = copies.sizeBytes(lsn); // reads nothing, but shows if it was removed or replaced
+          return true;
+        }
+        suspectedLsn = 0;
+        dueNs = clockNs.getAsLong(); // so that a pass which can't begin is tried again
         copies.evict(lsn);
         check = copies.check(lsn);
       }
-      check = check.advance() ? null : check;
+      if (check.advance()) {
+        check = null;
+        dueNs = clockNs.getAsLong() + restNs;
+      }
       return true;
     } catch (NoSuchFileException e) {
       long goneLsn = lsn;

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
@@ -122,5 +124,42 @@ class StoredSnapshotTest {
 
     assertTrue(stored.fatalDamage().isPresent());
     assertTrue(new StoredSnapshot(disk, log, Runnable::run).fatalDamage().isPresent());
+  }
+
+  @Test
+  void shouldReadOnlyOnceAfterEachRest() throws Exception {
+    Duration rest = Rules.CORRECT.snapshotRest(Workers.threads("unused"));
+    AtomicLong nowNs = new AtomicLong();
+    AtomicLong passes = new AtomicLong();
+    Disk counting =
+        new ForwardingDisk(disk) {
+          @Override
+          protected LogFile wrap(LogFile file, String name, FileMethod method) {
+            return new ForwardingFile(file) {
+              @Override
+              public void evict() {
+                passes.incrementAndGet();
+              }
+            };
+          }
+        };
+    StoredSnapshot stored = new StoredSnapshot(counting, log, Runnable::run, rest, nowNs::get);
+    for (int hour = 0; hour <= 24; hour++) {
+      nowNs.set(Duration.ofHours(hour).toNanos());
+      tick(stored, 100);
+      assertEquals(hour / 6, passes.get());
+    }
+
+    nowNs.addAndGet(rest.toNanos() - 1);
+    snapshot();
+    tick(stored, 100);
+    assertEquals(2, stored.lsn());
+    nowNs.incrementAndGet();
+    tick(stored, 100);
+    assertEquals(4, passes.get(), "a new snapshot begins with a rest");
+
+    stored.suspect();
+    tick(stored, 100);
+    assertEquals(5, passes.get());
   }
 }

@@ -90,6 +90,12 @@ public final class Backup {
      * Throws if records may have been acknowledged elsewhere that this log lacks. Does not block.
      */
     void requireCurrent() throws IOException;
+
+    /**
+     * Asks the log to check the snapshot in its directory soon, because a backup may have met
+     * damage in it. Does not block.
+     */
+    default void suspectSnapshot() {}
   }
 
   /**

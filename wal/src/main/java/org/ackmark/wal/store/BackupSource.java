@@ -70,6 +70,15 @@ record BackupSource(
 
   /** Passes the newest state to {@code copy}, and returns its last LSN. */
   long read(Copy copy) throws IOException {
+    try {
+      return readNewest(copy);
+    } catch (IOException e) { // the error of a failed read does not say which file it concerns
+      identified().ifPresent(Backup.Identified::suspectSnapshot);
+      throw e;
+    }
+  }
+
+  private long readNewest(Copy copy) throws IOException {
     UUID id = currentId();
     CorruptSnapshotException damage = null;
     long damagedLsn = Long.MAX_VALUE;
@@ -94,6 +103,7 @@ record BackupSource(
         if (lsn == 0 || lsn + 1 < firstLsn) {
           throw e;
         }
+        identified().ifPresent(Backup.Identified::suspectSnapshot);
         damage = e;
         damagedLsn = lsn;
       } catch (NoSuchFileException | IllegalArgumentException e) {
