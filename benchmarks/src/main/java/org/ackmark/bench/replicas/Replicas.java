@@ -45,7 +45,6 @@ import org.ackmark.quorum.register.ReadRepair;
 import org.ackmark.quorum.register.RegisterOptions;
 import org.ackmark.quorum.register.RegisterStore;
 import org.ackmark.wal.Level;
-import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.WalOptions;
@@ -351,7 +350,7 @@ public final class Replicas implements AutoCloseable {
             network,
             timer,
             nodes.workers(),
-            LogOptions.DEFAULTS.withTimes(timeout(), retry()));
+            LogOptions.DEFAULTS.withTimes(logTimeout(), retry()));
     LogOpener counted = ReplicaConfig.counting(LogOpener.of(options), logs);
     return QuorumWal.opener(cluster, counted, snapshots, nodes::serve, this::started);
   }
@@ -371,7 +370,8 @@ public final class Replicas implements AutoCloseable {
       return Long.MAX_VALUE;
     }
     return led.replicas().values().stream()
-        .filter(it -> it.sinceAnswer().filter(since -> since.compareTo(timeout()) < 0).isPresent())
+        .filter(
+            it -> it.sinceAnswer().filter(since -> since.compareTo(logTimeout()) < 0).isPresent())
         // A follower that syncs on its network's thread is silent meanwhile, but one that has
         // failed is not.
         .filter(it ->
@@ -391,12 +391,12 @@ public final class Replicas implements AutoCloseable {
     return LogOptions.DEFAULTS.retry().plusNanos(2 * farthestNs);
   }
 
-  /** The sync of a log that never syncs by itself may have hundreds of MiB to write. */
-  private Duration timeout() {
-    boolean backlog =
-        options.variant().policy() == Variant.Policy.NEVER
-            && replication.quorum().level() != Level.SYNCED;
-    return replication.fault() == Fault.NONE && !backlog ? TIMEOUT : FAULT_TIMEOUT;
+  private Duration logTimeout() {
+    return timeoutOr(LogOptions.DEFAULTS.timeout());
+  }
+
+  private Duration timeoutOr(Duration withoutFault) {
+    return replication.fault() == Fault.NONE ? withoutFault : FAULT_TIMEOUT;
   }
 
   private void openElsewhere(ReplicaConfig part) throws IOException, InterruptedException {
@@ -430,7 +430,7 @@ public final class Replicas implements AutoCloseable {
             : RegisterOptions.lww(inTurn(), replication.quorum(), ReadRepair.BLOCKING);
     Hedging hedging =
         replication.hedge() == null ? new Hedging.AllAtOnce() : replication.hedge().hedging();
-    return registers.withHedging(hedging).withTimeout(timeout()).withRetry(RETRY);
+    return registers.withHedging(hedging).withTimeout(timeoutOr(TIMEOUT)).withRetry(RETRY);
   }
 
   /**

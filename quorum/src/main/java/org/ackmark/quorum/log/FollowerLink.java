@@ -157,6 +157,7 @@ final class FollowerLink {
   void fail(String reason) {
     trouble = reason;
     meetings++;
+    lead.marks.lose(node);
     if (session != null) {
       feed.end();
       session = null;

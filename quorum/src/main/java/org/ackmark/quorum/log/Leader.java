@@ -186,7 +186,7 @@ final class Leader implements Acknowledgements.Source {
   /** A start would wait for a frozen disk without a limit. */
   private void awaitOwnDisk() throws IOException {
     try {
-      ownDisk.run(own::sync);
+      ownDisk.runSync(own::sync);
     } catch (IOException e) {
       throw fail(e);
     }
@@ -377,13 +377,23 @@ final class Leader implements Acknowledgements.Source {
 
   private void awaitReached(long lsn, Epoch epoch, Level level, long deadlineNs)
       throws IOException, InterruptedException {
-    if (!acknowledgements.await(lsn, epoch, level, deadlineNs)) {
+    int timeouts = level == Level.SYNCED ? cluster.timeoutsPerSync() : 1;
+    for (int i = 0;
+        !acknowledgements.await(lsn, epoch, level, deadlineNs + i * cluster.timeoutNs()); ) {
       requireWorking();
       epoch.requireKept(lsn);
       if (lsn > appendedLsn()) {
         throw new IOException("lsn=" + lsn + " was removed by a log truncation");
       }
-      throw tooLate(lsn, level);
+      if (timeouts == 1 || !leadership.marks.hasQuorum()) {
+        throw tooLate(lsn, level);
+      }
+      if (++i == timeouts) {
+        throw new TooFewReplicasException(
+            "lsn=%s was not synced within %s timeouts of %s"
+                .formatted(lsn, timeouts, cluster.options().timeout()),
+            leadership.troubles());
+      }
     }
   }
 

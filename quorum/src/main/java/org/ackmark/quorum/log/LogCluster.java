@@ -5,6 +5,7 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Timer;
+import org.ackmark.wal.Level;
 
 /**
  * The configuration of a replicated log's leader: cluster members, quorum, network, timer, threads
@@ -51,6 +52,14 @@ public record LogCluster(
 
   long timeoutNs() {
     return options.timeout().toNanos();
+  }
+
+  /**
+   * How many timeouts a sync of the whole log may take. A log that acknowledges before it syncs may
+   * have hundreds of MiB to write, and a slow disk looks like a frozen one until it has finished.
+   */
+  int timeoutsPerSync() {
+    return quorum.level() == Level.SYNCED ? 1 : 24;
   }
 
   List<NodeId> others() {

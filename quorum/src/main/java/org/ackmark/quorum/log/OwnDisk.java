@@ -57,6 +57,15 @@ final class OwnDisk implements AutoCloseable {
    * wait for others run the work themselves.
    */
   void run(Work work) throws IOException {
+    run(work, 1);
+  }
+
+  /** Like {@link #run(Work)}, for work that syncs the log, which may take several timeouts. */
+  void runSync(Work work) throws IOException {
+    run(work, cluster.timeoutsPerSync());
+  }
+
+  private void run(Work work, int timeouts) throws IOException {
     if (!cluster.workers().mayBlock()) {
       work.run();
       return;
@@ -73,8 +82,11 @@ final class OwnDisk implements AutoCloseable {
       }
     });
     long before = progress();
+    int stalls = 0;
     while (!Futures.awaitUntil(done, System.nanoTime() + cluster.timeoutNs())) {
-      if (progress() == before && done.cancel(false)) {
+      stalls = progress() == before ? stalls + 1 : 0;
+      boolean hasBacklog = log.writtenLsn() > log.durableLsn();
+      if (stalls >= (hasBacklog ? timeouts : 1) && done.cancel(false)) {
         throw stuck();
       }
       before = progress();

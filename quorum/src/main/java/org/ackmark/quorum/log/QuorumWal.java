@@ -53,6 +53,10 @@ import org.ackmark.wal.store.LogOpener;
  * of unacknowledged records is full. If the leader's own disk stops answering, calls that need it
  * fail in the same way.
  *
+ * <p>If records are acknowledged below {@link Level#SYNCED}, a sync may have a long backlog to
+ * write. A call that blocks for one, such as {@link #close} or a store's snapshot, then waits for
+ * up to 24 timeouts, as long as W replicas answer.
+ *
  * <p>With {@link Workers#onNetwork}, listeners run on the network thread, which must never wait for
  * replicas. On that thread, {@code append} fails immediately if the buffer is full, {@code close}
  * closes the log without waiting, and other blocking calls throw an {@link IllegalStateException}.
@@ -206,7 +210,8 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
   /**
    * {@inheritDoc}
    *
-   * @throws TooFewReplicasException when W replicas have not reached the level within the timeout
+   * @throws TooFewReplicasException when W replicas have not reached the level within the timeout,
+   *     or within the longer time that the class comment gives for the sync of a backlog
    */
   @Override
   public void await(long lsn, Level level) throws IOException, InterruptedException {
@@ -357,7 +362,7 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
     }
     if (lsn > firstLsn()) {
       Leadership present = leader.requireServing();
-      leader.ownDisk.run(() -> present.truncateBefore(lsn));
+      leader.ownDisk.runSync(() -> present.truncateBefore(lsn));
     }
     return firstLsn();
   }
@@ -446,7 +451,7 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
   private void release(boolean working) throws IOException {
     try {
       if (cluster.workers().mayBlock()) { // closing would wait for a frozen disk without a limit
-        leader.ownDisk.run(own::sync);
+        leader.ownDisk.runSync(own::sync);
       }
     } catch (TooFewReplicasException e) {
       leader.ownDisk.eventually(this::releaseQuietly);

@@ -2,7 +2,9 @@ package org.ackmark.quorum.log;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.Level;
@@ -19,6 +21,7 @@ final class TermWatermarks {
   private final Quorum quorum;
   private final Rules rules;
   private final Map<NodeId, ReplicaStatus> followers = new HashMap<>(); // guarded by this
+  private final Set<NodeId> lost = new HashSet<>(); // guarded by this
   private boolean frozen; // guarded by this
   private volatile long receivedLsn; // written under this, as are all below
   private volatile long writtenLsn;
@@ -55,6 +58,7 @@ final class TermWatermarks {
    */
   synchronized boolean heard(NodeId follower, ReplicaStatus standing) {
     int before = followers.size();
+    lost.remove(follower);
     if (rules.counts(standing, term)) {
       followers.merge(follower, standing, ReplicaStatus::laterOf);
     }
@@ -64,6 +68,16 @@ final class TermWatermarks {
   /** Drops what a follower has reported, because it may have restarted with less. */
   synchronized void forget(NodeId follower) {
     followers.remove(follower);
+  }
+
+  /** Notes that a follower has failed or is silent, until it is heard again. Its LSNs stay. */
+  synchronized void lose(NodeId follower) {
+    lost.add(follower);
+  }
+
+  /** Whether W replicas can still raise the watermarks. */
+  synchronized boolean hasQuorum() {
+    return adopters() - lost.stream().filter(followers::containsKey).count() >= quorum.w();
   }
 
   /** Keeps the watermarks where they are. */
