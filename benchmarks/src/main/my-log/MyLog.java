@@ -44,6 +44,7 @@ public final class MyLog implements LogProvider {
   }
 
   /** Lets {@code --shards} open the log in several directories at once. */
+  @Override
   public boolean allowsSeveralInstances() {
     return true;
   }
@@ -71,6 +72,7 @@ public final class MyLog implements LogProvider {
       return Optional.of("syncIntervalMs=" + interval.toMillis());
     }
 
+    @Override
     public boolean allowsSeveralInstances() {
       return true;
     }

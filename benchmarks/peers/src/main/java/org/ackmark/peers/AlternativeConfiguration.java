@@ -45,6 +45,11 @@ public record AlternativeConfiguration(
   }
 
   @Override
+  public boolean allowsSeveralInstances() {
+    return base.allowsSeveralInstances();
+  }
+
+  @Override
   public Optional<String> version() {
     return base.version();
   }

@@ -62,6 +62,11 @@ record ContextProvider(LogProvider provider, PluginLoader loader) implements Log
   }
 
   @Override
+  public boolean allowsSeveralInstances() {
+    return with(loader, provider::allowsSeveralInstances);
+  }
+
+  @Override
   public Optional<String> version() {
     return with(loader, provider::version);
   }

@@ -1,12 +1,10 @@
 package org.ackmark.bench.subject;
 
-import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.wal.WalOptions;
-import org.ackmark.wal.spi.LogProvider;
 import org.ackmark.wal.store.StoreOptions;
 
 /**
@@ -16,9 +14,6 @@ import org.ackmark.wal.store.StoreOptions;
  * @param fixed the settings that the user has chosen, by their names in {@link WalOptions}
  */
 public record Sharding(int shards, long recordBytes, Set<String> fixed) {
-  /** A provider that has this method, and returns true from it, may be open several times. */
-  private static final String PROVIDER_METHOD = "allowsSeveralInstances";
-
   public static final String NO_REPLICAS =
       "shards can't be combined with replicas; measure the shards and the quorums in separate runs";
 
@@ -40,10 +35,10 @@ public record Sharding(int shards, long recordBytes, Set<String> fixed) {
     if (log.replication().isPresent()) {
       throw new UsageException(NO_REPLICAS);
     }
-    if (log.provider().filter(it -> !allowsSeveral(it)).isPresent()) {
+    if (log.provider().filter(it -> !it.allowsSeveralInstances()).isPresent()) {
       throw new UsageException(
-          "log '%s' can't be sharded, because it is opened only one instance at a time; if several can be open, give its provider a public method %s() that returns true"
-              .formatted(log.name(), PROVIDER_METHOD));
+          "log '%s' can't be sharded, because it is opened only one instance at a time; if several can be open, return true from allowsSeveralInstances() in its provider"
+              .formatted(log.name()));
     }
     return log.options().map(it -> LogSpec.of(log.name(), fitted(it))).orElse(log).onShards(shards);
   }
@@ -69,26 +64,6 @@ public record Sharding(int shards, long recordBytes, Set<String> fixed) {
     limits.forEach((name, max) ->
         settings.put(name, Long.toString(Math.min(max, Long.parseLong(settings.get(name))))));
     return WalOptions.of(settings);
-  }
-
-  /**
-   * The method is no part of {@link LogProvider}, so that a plugin with it builds against any
-   * release.
-   */
-  private static boolean allowsSeveral(LogProvider log) {
-    if (log instanceof ContextProvider loaded) {
-      return ContextProvider.with(loaded.loader(), () -> allowsSeveral(loaded.provider()));
-    }
-    try {
-      Method method = log.getClass().getMethod(PROVIDER_METHOD);
-      method.setAccessible(true); // the class of another setting need not be public
-      return Boolean.TRUE.equals(method.invoke(log));
-    } catch (NoSuchMethodException e) {
-      return false;
-    } catch (ReflectiveOperationException e) {
-      throw new UsageException(
-          "%s() of log '%s' failed: %s".formatted(PROVIDER_METHOD, log.name(), e.getCause()), e);
-    }
   }
 
   /**

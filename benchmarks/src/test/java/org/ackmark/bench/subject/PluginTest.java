@@ -2,9 +2,11 @@ package org.ackmark.bench.subject;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.Versioned;
@@ -194,5 +196,18 @@ class PluginTest {
     assertEquals(
         Optional.of(logs.get(0).crashedLog().orElseThrow().codeVersion()),
         logs.get(0).knobs().value(CrashedLog.CODE_VERSION));
+  }
+
+  @Test
+  void shouldPassOnWhetherAPluginAllowsSeveralInstances() throws IOException {
+    assertFalse(Logs.all(List.of(loader())).getFirst().allowsSeveralInstances());
+
+    SOURCE
+        .with(
+            "public String name()",
+            "public boolean allowsSeveralInstances() { return own() == 1; } public String name()")
+        .compile(folder);
+    PluginLoader loader = new PluginLoader(new Plugin(List.of(folder), List.of()));
+    assertTrue(Logs.all(List.of(loader)).getFirst().allowsSeveralInstances());
   }
 }

@@ -40,6 +40,15 @@ public interface LogProvider {
   }
 
   /**
+   * Returns whether several logs of this provider may be open in one JVM at once, each in its own
+   * directory, as {@code --shards} needs. Each of the {@link #otherSettings} and {@link #tunings}
+   * answers for itself.
+   */
+  default boolean allowsSeveralInstances() {
+    return false;
+  }
+
+  /**
    * Opens the log in a directory that is empty or was used by this log before. For logs that
    * preallocate files, benchmarks set two system properties: {@code ackmark.expectedBytes} is the
    * maximum number of record bytes that will be appended, and {@code ackmark.likelyBytes} is the
