@@ -19,11 +19,11 @@ import org.ackmark.wal.format.SegmentHeader;
  *
  * <p><b>The group commit delay.</b> A group is synced {@code groupDelayNs} after its oldest commit
  * began to wait, whether the callers block or add listeners, and on each replica of a replicated
- * log. It is synced sooner only if the group or the buffer is full, if the log is closed or its end
- * is truncated, or if fewer than {@code groupSiblings} commits are waiting. The commits that waited
- * when the last sync ended still count for 10 ms, because their writers need time to commit again.
- * Only a thread of the log waits for the delay. Durable records are acknowledged at once, and a
- * wait for {@link Level#WRITTEN} is never delayed.
+ * log. It is synced sooner only if the group or the buffer is full, if an unreplicated log is
+ * closed or its end is truncated, or if fewer than {@code groupSiblings} commits are waiting. The
+ * commits that waited when the last sync ended still count for 10 ms, because their writers need
+ * time to commit again. Only a thread of the log waits for the delay. Durable records are
+ * acknowledged at once, and a wait for {@link Level#WRITTEN} is never delayed.
  *
  * @param variant commit policy and file method
  * @param segmentBytes size of a segment file; a larger record gets a larger segment (default: 64

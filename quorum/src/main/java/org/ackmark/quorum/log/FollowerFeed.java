@@ -159,12 +159,15 @@ final class FollowerFeed {
     return send(records.first(ahead), Level.RECEIVED) && send(records.after(ahead), level);
   }
 
-  /** Requests a higher level for records that were sent before a caller wanted that level. */
+  /** Requests another level for records that were sent before a caller wanted that level. */
   private boolean askAgain() {
     retention.end(); // all that is wanted was sent
-    for (Level level : new Level[] {Level.SYNCED, Level.WRITTEN}) {
+    for (Level level : new Level[] {Level.SYNCED, Level.WRITTEN, Level.RECEIVED}) {
       long lsn = Math.min(lead.wanted.lsnAt(level), sentLsn);
-      if (lsn > asked.lsnFrom(level) && lsn > standing.lsnAt(level)) {
+      // The reply to a higher level will do, unless it comes only after a group delay.
+      long askedLsn = lead.commits.isEnabled() ? asked.lsnAt(level) : asked.lsnFrom(level);
+      boolean mayAsk = level != Level.RECEIVED || lead.commits.isEnabled();
+      if (mayAsk && lsn > askedLsn && lsn > standing.lsnAt(level)) {
         return send(Records.noneAfter(lsn), level);
       }
     }
@@ -261,6 +264,9 @@ final class FollowerFeed {
     } else if (hasAdopted) {
       flights.settle(reported);
       sentLsn = Math.max(sentLsn, reported.receivedLsn()); // a snapshot may have brought more
+    }
+    if (reported.durableLsn() >= lead.tail.lastLsn()) {
+      var _ = commits.take(); // those of records that had been sent must not count for later ones
     }
     adopted |= hasAdopted;
     if (adopted) {

@@ -178,9 +178,12 @@ final class StoredSnapshot {
     suspectedLsn = lsn;
   }
 
-  /** Reads the whole snapshot, if the replica has served a leader since it was last examined. */
+  /**
+   * Reads the whole snapshot, unless the replica has just examined it and served no leader since.
+   */
   synchronized void examineIfRested() throws IOException {
-    if (!closed && restNs > 0 && lsn > 0 && ticks.get() != 0) {
+    boolean rested = ticks.get() != 0 || clockNs.getAsLong() - dueNs >= 0;
+    if (!closed && restNs > 0 && lsn > 0 && rested) {
       examine(0);
     }
   }

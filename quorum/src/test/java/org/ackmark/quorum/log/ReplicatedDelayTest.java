@@ -115,6 +115,32 @@ class ReplicatedDelayTest {
     acknowledged.await();
   }
 
+  @Test
+  void shouldNotCountEarlierCommitsAsSiblingsOfALoneWriter() throws Exception {
+    for (int i = 0; i < 10; i++) {
+      long lastLsn = append(4);
+      for (long lsn = lastLsn - 3; lsn <= lastLsn; lsn++) { // the first sends all four records
+        log.commit(lsn, (_, _) -> {});
+      }
+      await("the commits", () -> log.durableLsn() == lastLsn);
+    }
+    log.commit(append(10));
+  }
+
+  @Test
+  void shouldNotHoldALowerLevelOfARecordWhoseCommitIsHeld() throws Exception {
+    CountDownLatch acknowledged = new CountDownLatch(8);
+    log.commit(append(1), (_, _) -> commit(8, acknowledged));
+    for (NodeId node : FOLLOWERS) {
+      await(node + " to receive", () -> logs.follower(node).log().appendedLsn() == 9);
+    }
+
+    log.await(9, Level.WRITTEN);
+
+    log.commit(append(variant == Variant.GROUP ? GROUP_RECORDS : 1));
+    acknowledged.await();
+  }
+
   private void commit(int count, CountDownLatch acknowledged) {
     try {
       for (int i = 0; i < count; i++) {

@@ -99,6 +99,7 @@ public final class GroupedLog implements AckTrackingLog {
   private RecordGroup filling = new RecordGroup(); // guarded by this
   private volatile boolean closed;
   private boolean storeClosed; // guarded by the store
+  private volatile Thread visiting; // calls a replay's visitor; written under the store's monitor
   private volatile boolean listened; // the last writer added a listener, and did not block
   private final WaitHistory idleSpins = new WaitHistory(); // used by the committer, like the next
   private final WaitHistory waitsForWriters = new WaitHistory();
@@ -325,8 +326,18 @@ public final class GroupedLog implements AckTrackingLog {
       if (receipts.isPending(last)) {
         await(last);
       }
-      callStore(() -> store.replay(visitor));
+      callStore(() -> visit(visitor));
     });
+  }
+
+  private void visit(RecordVisitor visitor) throws Exception {
+    Thread outer = visiting;
+    visiting = Thread.currentThread();
+    try {
+      store.replay(visitor);
+    } finally {
+      visiting = outer;
+    }
   }
 
   @Override
@@ -339,8 +350,16 @@ public final class GroupedLog implements AckTrackingLog {
     return store.syncs();
   }
 
+  /**
+   * {@inheritDoc} A second call returns without waiting for the store to close.
+   *
+   * @throws IllegalStateException when a listener or a replay's visitor calls it
+   */
   @Override
   public void close() throws IOException {
+    if (Thread.currentThread() == visiting) {
+      throw new IllegalStateException("call=close: a replay's visitor would wait for its replay");
+    }
     if (Thread.currentThread() == acknowledging) {
       throw inListener("close");
     }

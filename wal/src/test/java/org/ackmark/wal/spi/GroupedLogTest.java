@@ -188,8 +188,9 @@ class GroupedLogTest {
     }
 
     @Override
-    public void replay(RecordVisitor visitor) {
+    public void replay(RecordVisitor visitor) throws IOException {
       calls.incrementAndGet();
+      visitor.visit(1, ByteBuffer.allocate(1));
     }
 
     @Override
@@ -215,6 +216,16 @@ class GroupedLogTest {
       assertTrue(Thread.interrupted());
     }
     assertEquals(1, closing.calls.get());
+  }
+
+  @Test
+  void shouldRefuseToCloseInAReplaysVisitor() throws Exception {
+    Closing closing = new Closing();
+    closing.step = () -> {};
+    GroupedLog log = new GroupedLog(closing);
+    log.replay((_, _) -> assertThrows(IllegalStateException.class, log::close));
+    log.close();
+    assertEquals(2, closing.calls.get());
   }
 
   @Test
