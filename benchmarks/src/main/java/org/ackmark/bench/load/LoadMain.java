@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.ackmark.bench.machine.FreePageReporting;
+import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.Sample;
 import org.ackmark.bench.measure.Target;
@@ -27,13 +29,15 @@ final class LoadMain {
    * One load to measure.
    *
    * @param likelyBytes bytes of records for which a third-party log should prepare
+   * @param newFiles whether files were created or deleted for this load
    */
   record Request(
       Assignment assignment,
       TrialRules rules,
       OpenLoad.Offer offer,
       long windowNs,
-      long likelyBytes) {
+      long likelyBytes,
+      boolean newFiles) {
     /** Returns whether the load goes to a store, and not to the bare log. */
     boolean puts() {
       return assignment.keys() > 0;
@@ -56,6 +60,7 @@ final class LoadMain {
 
   private LoadResult run() throws IOException, InterruptedException {
     System.setProperty(Logs.LIKELY_BYTES, Long.toString(request.likelyBytes));
+    long startNs = System.nanoTime();
     try (Trial trial =
         Trial.open(
             request.assignment,
@@ -64,7 +69,12 @@ final class LoadMain {
             request.offer.by(ticker, request.puts()))) {
       List<OpenLoad> loads = trial.load().each().stream().map(OpenLoad.class::cast).toList();
       WatchedLoad watched = new WatchedLoad(request, ticker, loads, watchedDisks);
+      long openedNs = System.nanoTime();
       trial.warmUpReplicas(watched);
+      if (trial.isCold() || request.newFiles) { // a cold JVM has deleted the logs of its warm-up
+        new FreePageReporting(KernelFiles.live())
+            .awaitReported(trial.isCold() ? openedNs : startNs);
+      }
       trial.measure(watched, request.rules.warmUp().lastIterationNs(), true);
       loads.forEach(OpenLoad::endWarmUp);
       long[] beforeNs = trial.shards().stream().mapToLong(Target::writeBackNs).toArray();

@@ -179,7 +179,7 @@ public final class RateObserver implements AutoCloseable {
             startedAt,
             ended.result());
     record.add(metrics);
-    Floors after = recording.probe(probe, number + 1);
+    Floors after = recording.probeInPlace(probe, number + 1);
     record.end(after);
     record.begin(after);
     RateTrial trial = new RateTrial(metrics.observation(before, after), false);
@@ -206,7 +206,7 @@ public final class RateObserver implements AutoCloseable {
 
   private Floors before() throws IOException {
     if (record.before() == null) {
-      record.begin(recording.probe(probe, record.size()));
+      record.begin(recording.probeInPlace(probe, record.size()));
     }
     return record.before();
   }

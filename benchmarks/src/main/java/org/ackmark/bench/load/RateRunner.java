@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.bench.machine.PageCache;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.TrialRules;
@@ -21,6 +22,7 @@ import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.wal.io.FileMethod;
 
 /**
  * Runs a load test at a single target rate. It prepares the log's segment files, runs the test in a
@@ -66,7 +68,13 @@ final class RateRunner implements AutoCloseable {
     Path folder = recording.folder(files.folderName());
     recording.work().requireFree(files.neededBytes(logBytes) - bytesIn(folder));
     LogSpec prepared = files.prepare(folder, logBytes);
-    if (used.put(folder, log.replicas()) == null) {
+    Integer replicasBefore = used.get(folder);
+    used.merge(folder, log.replicas(), Math::max);
+    boolean newFiles = replicasBefore == null || replicasBefore < log.replicas() || !log.recycles();
+    if (newFiles) {
+      if (log.fileMethod().filter(FileMethod::direct).isPresent()) {
+        var _ = PageCache.evict(folder); // or the log's writes would free that memory meanwhile
+      }
       recording.settle(List.of(folder)); // wait for deletions and new segments
     }
     MeasuredLog measured =
@@ -103,7 +111,8 @@ final class RateRunner implements AutoCloseable {
                     plan.seed(),
                     scenario.bursts()),
                 windowNs,
-                Math.min(expectedBytes, MAX_PREPARED_BYTES) / log.shards()));
+                Math.min(expectedBytes, MAX_PREPARED_BYTES) / log.shards(),
+                newFiles));
     TrialResult trial =
         ObservationFactory.examined(result.trial(), log, folder, recording.results());
     recording.settle(List.of(folder));

@@ -11,6 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
+import org.ackmark.bench.machine.FreePageReporting;
+import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.limit.MachineWatch;
 import org.ackmark.bench.machine.limit.SlowCommits;
@@ -38,10 +40,12 @@ final class WatchedLoad implements Load {
   private final List<OpenLoad> loads;
   private final List<WatchedDisk> disks;
   private final MeasuredDirectory directory;
+  private final FreePageReporting reporting = new FreePageReporting(KernelFiles.live());
   private MachineWatch watch;
   private MachineWatch.Seen seen;
   private WatchedDisk.Calls calls;
   private long startedAtMs;
+  private long pageReports; // before the last window, and then during it
 
   /** Takes a load and a disk for each shard, in the same order. */
   WatchedLoad(
@@ -55,6 +59,7 @@ final class WatchedLoad implements Load {
 
   @Override
   public void start(long durationNs) {
+    pageReports = reporting.reports();
     watch = MachineWatch.start(directory, ticker::nowNs);
     disks.forEach(WatchedDisk::begin);
     startedAtMs = System.currentTimeMillis();
@@ -78,6 +83,7 @@ final class WatchedLoad implements Load {
     }
     seen = watch.stop();
     calls = WatchedDisk.calls(disks);
+    pageReports = reporting.reports() - pageReports;
   }
 
   /**
@@ -119,6 +125,9 @@ final class WatchedLoad implements Load {
       counts.put(
           LoadMetrics.WRITE_BACK,
           disks.stream().mapToLong(WatchedDisk::syncsNs).reduce(paidNs, Math::max));
+    }
+    if (pageReports > 0) {
+      counts.put(LoadMetrics.PAGE_REPORTS, pageReports);
     }
     counts.put("blockedSends", sum(InFlight::blockedSends));
     counts.put("blockedNs", sum(InFlight::blockedNs));

@@ -72,6 +72,11 @@ public final class Trial implements AutoCloseable {
     }
   }
 
+  /** Returns whether this is the first trial of its kind in this JVM. */
+  public boolean isCold() {
+    return warmer.isCold();
+  }
+
   public List<Target> shards() {
     return log.shards().all();
   }

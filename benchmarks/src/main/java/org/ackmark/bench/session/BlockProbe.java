@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.probe.Probe;
 import org.ackmark.bench.machine.probe.ProbeMethod;
@@ -36,12 +37,18 @@ public final class BlockProbe {
   private final ProbePlan plan;
   private final List<ProbePoint> taken = new ArrayList<>();
   private int lastBlock = -1;
+  private Probe.Repeatable reference; // null until it is taken in place, like the next field
+  private List<ProbePoint> others;
 
   public BlockProbe(Path directory, Collection<Setting> others) {
     this.directory = MeasuredDirectory.of(directory);
     Set<Setting> settings = new LinkedHashSet<>(List.of(REFERENCE, DIRECT_REFERENCE));
     settings.addAll(others);
-    this.plan = new ProbePlan(List.copyOf(settings), 1, SLICE_NS, FILE_BYTES, SLICE_BYTES);
+    this.plan = plan(List.copyOf(settings));
+  }
+
+  private static ProbePlan plan(List<Setting> settings) {
+    return new ProbePlan(settings, 1, SLICE_NS, FILE_BYTES, SLICE_BYTES);
   }
 
   public long occupiedBytes() {
@@ -65,15 +72,30 @@ public final class BlockProbe {
 
   /** Probes the device before a block, counted from 0. */
   public Floors take(int block) throws IOException {
+    return new Floors(record(block, () -> new Probe(directory, plan).run(Probe.Progress.none())));
+  }
+
+  /**
+   * Like {@link #take}, but repeats only the reference write, on a file that stays in {@code
+   * folder}. Deleting the file each time, or evicting it by direct writes, would delay the syncs of
+   * the next measurement.
+   */
+  public Floors takeInPlace(int block, Path folder) throws IOException {
+    if (reference == null) {
+      List<Setting> once = plan.settings().stream().filter(it -> !it.equals(REFERENCE)).toList();
+      others = record(block, () -> new Probe(directory, plan(once)).run(Probe.Progress.none()));
+      reference = new Probe(MeasuredDirectory.of(folder), plan(List.of(REFERENCE))).keepingFiles();
+    }
+    return new Floors(Stream.concat(record(block, reference).stream(), others.stream()).toList());
+  }
+
+  private List<ProbePoint> record(int block, Probe.Repeatable probe) throws IOException {
     Instant startedAt = Instant.now();
     List<ProbePoint> points =
-        new Probe(directory, plan)
-            .run(Probe.Progress.none()).points().stream()
-                .map(p -> p.inRun(block, startedAt))
-                .toList();
+        probe.run().points().stream().map(p -> p.inRun(block, startedAt)).toList();
     taken.addAll(points);
     lastBlock = block;
-    return new Floors(points);
+    return points;
   }
 
   public List<ProbePoint> taken() {

@@ -70,6 +70,13 @@ public record Recording(
     return floors;
   }
 
+  /** Like {@link #probe}, by {@link BlockProbe#takeInPlace}. */
+  public Floors probeInPlace(BlockProbe probe, int block) throws IOException {
+    Floors floors = probe.takeInPlace(block, folder("reference"));
+    results.writeProbe(probe.taken());
+    return floors;
+  }
+
   /**
    * Fails if the run is to stop. Call it after each observation, so that an incomplete one is not
    * stored.

@@ -168,7 +168,12 @@ class LoadSessionIT {
         new OpenLoad.Offer(ThreadKind.CALLBACKS, 8, Arrival.CONSTANT, 100, 1, null);
     LoadMain.Request request =
         new LoadMain.Request(
-            Assignment.ofCommits(log, 8), TrialRules.of(WarmUp.NONE, true), offer, 100 * MS, 0);
+            Assignment.ofCommits(log, 8),
+            TrialRules.of(WarmUp.NONE, true),
+            offer,
+            100 * MS,
+            0,
+            false);
     try (Worker worker = Worker.of(LoadMain.class)) {
       return LoadResult.failed(worker.call(request, 0).failure());
     }

@@ -10,7 +10,7 @@ import org.ackmark.wal.io.PosixDisk;
 
 /**
  * Measures the raw write-and-sync latency of the disk that holds a directory. Methods block while
- * writing, and delete their test files before they return or throw.
+ * writing, and all but {@link #keepingFiles} delete their test files before they return or throw.
  */
 public record Probe(MeasuredDirectory directory, ProbePlan plan) {
   /** Long enough to compile the code and to wake the device. */
@@ -47,13 +47,28 @@ public record Probe(MeasuredDirectory directory, ProbePlan plan) {
     return new SustainedProbe(directory, plan, totalNs).run(progress);
   }
 
-  ProbeResult run(Disk disk, Progress progress) throws IOException {
+  /** A probe that can be run again and again on the same files. Not thread-safe. */
+  public interface Repeatable {
+    ProbeResult run() throws IOException;
+  }
 
-    List<PointRun> runs = plan.settings().stream().map(s -> new PointRun(s, directory)).toList();
+  /** Creates the files of a probe whose plan only overwrites. The caller must delete them. */
+  public Repeatable keepingFiles() throws IOException {
+    directory.requireWritable(plan.occupiedBytes());
+    ProbeFiles files = new ProbeFiles(new PosixDisk(directory.path()), plan);
+    return () -> run(files, Progress.none());
+  }
+
+  ProbeResult run(Disk disk, Progress progress) throws IOException {
     try (ProbeFiles files = new ProbeFiles(disk, plan)) {
-      warmUp(files);
-      measure(files, runs, progress);
+      return run(files, progress);
     }
+  }
+
+  private ProbeResult run(ProbeFiles files, Progress progress) throws IOException {
+    List<PointRun> runs = plan.settings().stream().map(s -> new PointRun(s, directory)).toList();
+    warmUp(files);
+    measure(files, runs, progress);
     return new ProbeResult(
         runs.stream().map(PointRun::point).toList(), ProbeResult.driftPercent(runs));
   }
