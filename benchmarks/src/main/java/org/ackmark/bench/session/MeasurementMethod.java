@@ -11,7 +11,7 @@ import org.ackmark.wal.WalOptions;
  * <p>Runs of different versions are never compared. If a change alters what a method's results
  * mean, give it a number above all of these. Releases up to 1.1.0 used the numbers up to 14.
  *
- * <p>Runs with a group commit delay have a number of their own, because many commits of version
+ * <p>Closed loops with a group commit delay have a number of their own, because many commits of version
  * 1.2.0 skipped the delay. The baselines of all other runs stay valid.
  */
 public enum MeasurementMethod {
@@ -39,7 +39,7 @@ public enum MeasurementMethod {
   OLDER_BUILD(28, 36),
 
   /** Records are sent on a schedule, by {@code load}. */
-  OPEN_LOOP(29, 37),
+  OPEN_LOOP(39, 39),
 
   /** Open loops in a search for settings, by {@code tune}. */
   TUNING(38, 38);

@@ -47,7 +47,7 @@ record BoundVerdict(Slo.Term term, List<LoadTestResult> blocks, List<LoadTestRes
   }
 
   private boolean isSettingToBlame() {
-    if (isAlwaysTooSlow()) {
+    if (isAlwaysTooSlow() || isAlwaysPaused()) {
       return true;
     }
     List<LoadTestResult> own =
@@ -65,6 +65,20 @@ record BoundVerdict(Slo.Term term, List<LoadTestResult> blocks, List<LoadTestRes
         && blocks.stream()
             .anyMatch(load ->
                 load.held() && !load.disturbed() && load.interference() != Interference.COMPILER);
+  }
+
+  /**
+   * A host may pause a machine that syncs too often. A miss in every load is then the cost of the
+   * setting on this machine, and no accident.
+   */
+  private boolean isAlwaysPaused() {
+    return blocks.size() >= TimeBudget.MIN_BLOCKS
+        && loads.stream().allMatch(load -> load.misses(term))
+        && 2 * blocks.stream().filter(BoundVerdict::hasOtherExcuse).count() < blocks.size();
+  }
+
+  private static boolean hasOtherExcuse(LoadTestResult load) {
+    return load.disturbed() || load.interference() == Interference.COMPILER;
   }
 
   private boolean isMax() {

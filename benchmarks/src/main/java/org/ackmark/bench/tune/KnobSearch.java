@@ -2,10 +2,13 @@ package org.ackmark.bench.tune;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Quantities;
 import org.ackmark.wal.Level;
@@ -16,7 +19,7 @@ import org.ackmark.wal.Level;
  *
  * <ol>
  *   <li>Tests the most promising log variant with parameter values that span several orders of
- *       magnitude.
+ *       magnitude. It begins with the values that helped elsewhere, if there are any.
  *   <li>Tries the other log variants with the best parameter values found so far.
  *   <li>Bisects the parameter ranges around the best configuration, and retests the top candidates,
  *       until results stop improving or time runs out.
@@ -25,6 +28,9 @@ import org.ackmark.wal.Level;
 final class KnobSearch {
   /** Scores within this distance may be in the wrong order after one trial. */
   private static final double CLOSE = 0.25;
+
+  /** A setting that is this far behind, by a factor of 2, has clearly failed. */
+  private static final double FAILING = 0.7;
 
   /** A smaller gain is not worth another trial. */
   private static final double FLAT = 0.07;
@@ -52,20 +58,25 @@ final class KnobSearch {
     this.ratePerSecond = ratePerSecond;
   }
 
-  /** Returns the finalists, the best first. Adds every other setting to {@code ruledOut}. */
-  List<Finalist> among(Candidates candidates, List<RuledOut> ruledOut)
+  /**
+   * Returns the finalists, the best first. Adds every other setting to {@code ruledOut}.
+   *
+   * @param helped the best setting of another quorum or number of shards
+   */
+  List<Finalist> among(Candidates candidates, Optional<Candidate> helped, List<RuledOut> ruledOut)
       throws IOException, InterruptedException {
     Candidate first = candidates.likeliest();
-    Set<Candidate> untried = new LinkedHashSet<>(List.of(first));
+    Candidate start = helped.map(model -> space.like(first, model)).orElse(first);
+    Set<Candidate> untried = new LinkedHashSet<>(List.of(start));
     untried.addAll(candidates.tried());
     List<RuledOut> skipped = new ArrayList<>();
-    if (tryOnce(first)) {
+    if (tryOnce(start)) {
       for (Candidate named : candidates.tried()) {
-        if (named.inUse() || named.isForeign()) {
+        if (named.equals(first) || named.inUse() || named.isForeign()) {
           tryOnce(named);
         }
       }
-      sweep(first, space.knobs(first));
+      sweep(start, space.knobs(first));
       for (int i = 0; i < FIRST_ROUNDS; i++) {
         round(probes(leader()));
       }
@@ -74,6 +85,8 @@ final class KnobSearch {
       refine();
     }
     List<Candidate> order = new ArrayList<>(table.ranking());
+    simplerRival(order)
+        .ifPresent(rival -> Collections.rotate(order.subList(1, order.indexOf(rival) + 1), 1));
     order.addAll(untried);
     List<Candidate> finalists = order.subList(0, Math.min(order.size(), TimeBudget.FINALISTS));
     for (Candidate other : order.subList(finalists.size(), order.size())) {
@@ -84,6 +97,14 @@ final class KnobSearch {
     }
     ruledOut.addAll(skipped);
     return finalists.stream().map(each -> new Finalist(each, ratePerSecond)).toList();
+  }
+
+  /** Returns the best of the simpler settings that may be as fast as the leader. */
+  private Optional<Candidate> simplerRival(List<Candidate> ranking) {
+    return ranking.stream()
+        .filter(it -> it.changes() < ranking.getFirst().changes())
+        .filter(it -> table.score(it) < table.score(ranking.getFirst()) + FLAT)
+        .findFirst();
   }
 
   /** Says which budget would reach the untried settings, after the knobs of the first one. */
@@ -110,12 +131,29 @@ final class KnobSearch {
       throws IOException, InterruptedException {
     Candidate best = start;
     for (SearchKnob knob : knobs) {
-      for (Candidate each : space.coarse(best, knob)) {
-        if (canWin(each) && tryOnce(each) && table.score(each) < table.score(best) - FLAT) {
-          best = each;
+      Candidate from = best;
+      for (Candidate each : inOrder(from, knob)) {
+        if (canWin(each) && tryOnce(each)) {
+          if (isShorter(each, from) && table.score(each) > table.score(best) + FAILING) {
+            break; // a still shorter delay syncs even more often
+          }
+          best = table.score(each) < table.score(best) - FLAT ? each : best;
         }
       }
     }
+  }
+
+  /** Returns the values of a sweep. Delays below the present one come last, the longest first. */
+  private List<Candidate> inOrder(Candidate from, SearchKnob knob) {
+    List<Candidate> coarse = space.coarse(from, knob);
+    return Stream.concat(
+            coarse.stream().filter(it -> !isShorter(it, from)),
+            coarse.reversed().stream().filter(it -> isShorter(it, from)))
+        .toList();
+  }
+
+  private static boolean isShorter(Candidate candidate, Candidate than) {
+    return candidate.options().groupDelayNs() < than.options().groupDelayNs();
   }
 
   /** Tries each with the leader's values, and removes it from the set unless the time is up. */
@@ -130,7 +168,7 @@ final class KnobSearch {
       } else if (tryOnce(other)) {
         followUp(other, swept);
       } else {
-        return;
+        continue; // the next may need no warm-up
       }
       others.remove(start);
     }
@@ -252,7 +290,7 @@ final class KnobSearch {
   }
 
   private boolean load(Candidate candidate) throws IOException, InterruptedException {
-    if (!trials.allowsSearch(ratePerSecond)) {
+    if (!trials.allowsSearch(candidate, ratePerSecond)) {
       return false;
     }
     table.add(candidate, trials.load(candidate, ratePerSecond, SettingTrials.Stage.SEARCH));

@@ -148,16 +148,6 @@ final class RisingSearch {
     return left.stream().map(RisingSearch::finalist).toList();
   }
 
-  /** Returns a rate that one setting probably holds, after a fixed number of trials. */
-  Finalist alone(Candidate candidate) throws IOException, InterruptedException {
-    long capacity = Math.max(1, trials.capacityPerSecond(candidate));
-    Climber climber = new Climber(candidate, lowest(capacity), (double) capacity);
-    while (climber.steps < TRIALS_PER_SETTING) {
-      climber.step();
-    }
-    return finalist(climber);
-  }
-
   private double lowest(long capacity) {
     double idle = syncNs == 0 ? SLOWEST_PER_SECOND : 1e9 / syncNs / IDLE_SHARE;
     return Math.min(idle, (double) capacity / IDLE_SHARE);

@@ -16,6 +16,7 @@ import org.ackmark.wal.WalOptions;
  */
 enum SearchKnob {
   DELAY("maxDelay", 5, 1),
+  SIBLINGS("siblings", 1, 1),
   IN_FLIGHT("inFlight", 2, 1),
   LAG("maxLag", 5, 5),
   INTERVAL("interval", 5, 3),
@@ -48,7 +49,7 @@ enum SearchKnob {
 
   /** Returns whether its values are quantities, so that neighbours behave alike. */
   boolean isNumeric() {
-    return this != PREALLOCATION;
+    return this != SIBLINGS && this != PREALLOCATION;
   }
 
   /** Returns whether it changes how long an acknowledgement of that setting takes. */
@@ -58,7 +59,7 @@ enum SearchKnob {
     }
     Policy policy = candidate.options().variant().policy();
     return switch (this) {
-      case DELAY -> policy == Policy.GROUP || policy == Policy.PIPELINED_GROUP;
+      case DELAY, SIBLINGS -> policy == Policy.GROUP || policy == Policy.PIPELINED_GROUP;
       case IN_FLIGHT -> policy == Policy.PIPELINED_GROUP;
       case LAG, INTERVAL -> policy == Policy.INTERVAL;
       case PREALLOCATION -> policy != Policy.NEVER;
@@ -68,6 +69,7 @@ enum SearchKnob {
   long value(WalOptions options) {
     return switch (this) {
       case DELAY -> options.groupDelayNs();
+      case SIBLINGS -> options.groupSiblings();
       case IN_FLIGHT -> options.groupsInFlight();
       case LAG -> options.lagNs();
       case INTERVAL -> options.intervalNs();
@@ -78,6 +80,8 @@ enum SearchKnob {
   WalOptions with(WalOptions options, long value) {
     return switch (this) {
       case DELAY -> options.withGroup(options.groupCapBytes(), value, options.groupSiblings());
+      case SIBLINGS ->
+          options.withGroup(options.groupCapBytes(), options.groupDelayNs(), (int) value);
       case IN_FLIGHT -> options.withGroupsInFlight((int) value);
       case LAG -> options.withInterval(options.intervalNs(), value, options.lagBytes());
       case INTERVAL -> options.withInterval(value, options.lagNs(), options.lagBytes());
@@ -95,7 +99,7 @@ enum SearchKnob {
     }
     return switch (this) {
       case DELAY, LAG, INTERVAL -> value(options) == 0 ? "0" : Quantity.ofNs(value(options));
-      case IN_FLIGHT -> Long.toString(value(options));
+      case SIBLINGS, IN_FLIGHT -> Long.toString(value(options));
       case PREALLOCATION -> Label.of(options.preallocation());
     };
   }

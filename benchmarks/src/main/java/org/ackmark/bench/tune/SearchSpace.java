@@ -44,9 +44,9 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
   /** More would not fit into the disk space that was planned for the first settings. */
   private static final long MAX_LAG_BYTES = 128L << 20;
 
-  /**
-   * Below this many commits per sync, fewer than 1 in 5,000 groups start with five waiting commits.
-   */
+  private static final int DEFAULT_SIBLINGS = WalOptions.of(Variant.GROUP).groupSiblings();
+
+  /** Below this many commits per sync, a second group is seldom in flight. */
   private static final double MIN_COMMITS_PER_SYNC = 0.5;
 
   /** Returns the knobs that have more than one value for this setting. */
@@ -93,8 +93,24 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
     WalOptions options = knob.with(candidate.options(), value);
     Candidate changed =
         candidate.with(
-            knob == SearchKnob.LAG ? withBytesOfLag(options, candidate.log().shards()) : options);
+            switch (knob) {
+              case DELAY -> withSiblingsOfDelay(options, candidate.options().groupDelayNs());
+              case LAG -> withBytesOfLag(options, candidate.log().shards());
+              default -> options;
+            });
     return starts.stream().filter(changed::isSame).findFirst().orElse(changed);
+  }
+
+  /**
+   * A delay begins without siblings, because at a moderate rate it would otherwise apply only now
+   * and then. The default is tried once the best delay is known.
+   */
+  private WalOptions withSiblingsOfDelay(WalOptions options, long formerDelayNs) {
+    if (facts.isFixed(SearchKnob.SIBLINGS.key())
+        || (formerDelayNs != 0 && options.groupDelayNs() != 0)) {
+      return options;
+    }
+    return SearchKnob.SIBLINGS.with(options, options.groupDelayNs() == 0 ? DEFAULT_SIBLINGS : 0);
   }
 
   /** With the default limit in bytes, a longer lag would change little under load. */
@@ -124,27 +140,36 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
     boolean lacksSiblings =
         knob == SearchKnob.DELAY
             && candidate.log().shards() > 1
-            && facts.writers() / candidate.log().shards() < candidate.options().groupSiblings();
+            && facts.writers() / candidate.log().shards() < DEFAULT_SIBLINGS;
     boolean varies = knob.affects(candidate) && !lacksSiblings && objection(knob).isEmpty();
-    return (varies ? LongStream.concat(own, range(candidate.options(), knob)) : own)
+    return (varies ? LongStream.concat(own, range(candidate, knob)) : own)
         .distinct()
         .sorted()
         .boxed()
         .toList();
   }
 
-  private LongStream range(WalOptions options, SearchKnob knob) {
+  private LongStream range(Candidate candidate, SearchKnob knob) {
+    WalOptions options = candidate.options();
     long syncNs = facts.syncNs() == 0 ? ASSUMED_SYNC_NS : Math.round(facts.syncNs());
     return switch (knob) {
-      case DELAY ->
-          LongStream.concat(
-              LongStream.of(0), grid(syncNs / 2, Math.min(MAX_DELAY_SYNCS * syncNs, limitNs())));
+      case DELAY -> delays(syncNs, candidate.log().shards());
+      case SIBLINGS ->
+          options.groupDelayNs() == 0 ? LongStream.empty() : LongStream.of(0, DEFAULT_SIBLINGS);
       case IN_FLIGHT -> // after a long delay the last group is no longer in flight
           options.groupDelayNs() < 2 * syncNs ? LongStream.of(1, 2, 4, 8, 16) : LongStream.empty();
       case LAG -> lags(options);
       case INTERVAL -> grid(2 * syncNs, options.lagNs() / 2); // it syncs at half the lag anyway
       case PREALLOCATION -> preallocations(options);
     };
+  }
+
+  /** A delay saves few syncs unless two more commits arrive during it. */
+  private LongStream delays(long syncNs, int shards) {
+    long gapNs = shards * 1_000_000_000L / requirement.ratePerSecond().orElse(Long.MAX_VALUE);
+    return LongStream.concat(
+        LongStream.of(0),
+        grid(Math.max(syncNs / 2, 2 * gapNs), Math.min(MAX_DELAY_SYNCS * syncNs, limitNs())));
   }
 
   /** Zero-filling costs more than recycling and gains nothing, and a mapped file can't grow. */
@@ -178,13 +203,13 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
     if (facts.isFixed(knob.key())) {
       return Optional.of("set with -p");
     }
-    int siblings = WalOptions.of(Variant.GROUP).groupSiblings();
-    if (knob == SearchKnob.DELAY && facts.writers() < siblings) {
+    if ((knob == SearchKnob.DELAY || knob == SearchKnob.SIBLINGS)
+        && facts.writers() < DEFAULT_SIBLINGS) {
       return Optional.of(
           "the group delay needs at least %s concurrent commits, but the writer limit is %s"
-              .formatted(siblings, facts.writers()));
+              .formatted(DEFAULT_SIBLINGS, facts.writers()));
     }
-    if ((knob == SearchKnob.DELAY || knob == SearchKnob.IN_FLIGHT) && isSparse()) {
+    if (knob == SearchKnob.IN_FLIGHT && isSparse()) {
       return Optional.of(
           "commits rarely overlap at this rate, because a sync takes only "
               + Quantities.time(facts.syncNs()));

@@ -59,7 +59,7 @@ record StallNotes(VerifiedSetting setting) {
     }
     return Optional.of(
         paused >= compiling
-            ? "Machine pauses, not the setting, caused %s of %s load tests to miss the objective."
+            ? "The machine paused in %s of %s load tests, which missed the objective."
                     .formatted(paused, all.size())
                 + " Try dedicated CPUs."
             : "JIT compilation may be the cause: %s of %s load tests missed the objective while the compiler was active."

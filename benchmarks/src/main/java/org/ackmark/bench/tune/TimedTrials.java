@@ -8,8 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmWorkers;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Quartiles;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.wal.WalOptions;
 
 /**
  * Enforces the time limit of {@code ackmark tune}. It uses the durations of recent load tests to
@@ -35,7 +39,9 @@ final class TimedTrials implements SettingTrials {
   private final List<Long> warmOverheadsNs = new ArrayList<>();
   private final List<Long> coldOverheadsNs = new ArrayList<>(); // of the first loads of JVMs
   private final List<Long> blockOverheadsNs = new ArrayList<>(); // of the verification
-  private final Set<String> warmJvms = new HashSet<>();
+  private final Set<List<Object>> warmCode = new HashSet<>();
+  private int alternatives = 1;
+  private long laterSearchesNs;
 
   /** Creates trials for a command that has run for {@code elapsedNs}. */
   TimedTrials(SettingTrials trials, TimeBudget budget, LongSupplier elapsedNs) {
@@ -53,7 +59,7 @@ final class TimedTrials implements SettingTrials {
             .orElseGet(() -> LoadTestResult.stopped(ratePerSecond));
     long overheadNs = elapsedNs.getAsLong() - startNs - budget.windowNs(stage, ratePerSecond);
     if (overheadNs > 0) { // a resumed run reads its earlier loads in no time
-      boolean cold = warmJvms.add(WarmWorkers.key(candidate.log()));
+      boolean cold = warmCode.add(code(candidate));
       (cold ? coldOverheadsNs : warmOverheadsNs).add(overheadNs);
       if (stage == Stage.VERIFICATION) {
         blockOverheadsNs.add(overheadNs);
@@ -62,11 +68,25 @@ final class TimedTrials implements SettingTrials {
     return load;
   }
 
+  /** Returns what settings have in common if a load of one compiles the code of the other. */
+  private static List<Object> code(Candidate candidate) {
+    LogSpec log = candidate.log();
+    return List.of(
+        WarmWorkers.key(log), log.options().map(WalOptions::variant), log.replicas() > 1);
+  }
+
+  /** Returns the time that replicas need to warm up for a setting; 0 if they have, or are none. */
+  private long warmUpNs(Candidate candidate) {
+    return candidate.log().replication().isEmpty() || warmCode.contains(code(candidate))
+        ? 0
+        : WarmUp.AUTO.expectedNs(candidate.log(), true);
+  }
+
   @Override
   public void renewFiles() throws IOException {
     trials.renewFiles();
     if (budget.renewsJvms()) {
-      warmJvms.clear();
+      warmCode.clear();
     }
   }
 
@@ -112,20 +132,48 @@ final class TimedTrials implements SettingTrials {
     return (long) (plannedNs * Math.max(1, (double) overheadNs() / budget.overheadNs()));
   }
 
-  /** Returns whether another trial of the search leaves enough time for the verification. */
-  boolean allowsSearch(long ratePerSecond) {
-    return searchLeftNs() >= loadNs(Stage.SEARCH, ratePerSecond);
+  /**
+   * Divides the search's remaining time among quorums or numbers of shards, and lets the search use
+   * the share of the first.
+   *
+   * @param all the number of alternatives, each of which must be verified
+   * @param unsearched the first setting of each one that has not been searched
+   */
+  void shareSearch(int all, List<Candidate> unsearched) {
+    alternatives = all;
+    laterSearchesNs = 0;
+    long warmUpsNs =
+        Groups.by(unsearched, TimedTrials::code).values().stream()
+            .mapToLong(alike -> warmUpNs(alike.getFirst()))
+            .sum();
+    long shareNs = Math.max(0, searchLeftNs() - warmUpsNs) / unsearched.size();
+    laterSearchesNs = Math.max(0, searchLeftNs() - shareNs - warmUpNs(unsearched.getFirst()));
   }
 
-  /** Returns the time that is not reserved for the verification. */
+  /** Returns the time to keep for verifying so many more alternatives. */
+  long reserveNs(int later) {
+    return budget.requirement().ratePerSecond().isPresent()
+        ? later * (TimeBudget.MIN_BLOCKS + 1L) * (blockOverheadNs() + budget.blockWindowNs())
+        : leftNs() / (later + 1) * later;
+  }
+
+  /** Returns whether another trial of the search leaves enough time for the verification. */
+  boolean allowsSearch(Candidate candidate, long ratePerSecond) {
+    // The first setting must be warmed up anyway, and another variant is worth only spare time.
+    long warmUpNs = warmCode.isEmpty() ? 0 : warmUpNs(candidate);
+    return searchLeftNs() >= loadNs(Stage.SEARCH, ratePerSecond) + warmUpNs;
+  }
+
+  /** Returns the time that is not reserved for the verification, or for other searches. */
   long searchLeftNs() {
     long loadNs = blockOverheadNs() + budget.blockWindowNs();
     long spareNs = TimeBudget.MIN_BLOCKS * loadNs;
     if (budget.requirement().ratePerSecond().isPresent()) { // else it verifies a second rate
-      spareNs = Math.min(spareNs, (long) (SPARE_SHARE * budget.budgetNs()));
+      spareNs = Math.min(spareNs, (long) (SPARE_SHARE * budget.budgetNs())) / alternatives;
     }
-    long minNs = loadNs * TimeBudget.MIN_BLOCKS * budget.reservedFinalists();
-    return leftNs() - scaledNs(TimeBudget.LOSSES_NS) - minNs - spareNs;
+    int finalists = alternatives > 1 ? alternatives : budget.reservedFinalists();
+    long minNs = loadNs * TimeBudget.MIN_BLOCKS * finalists;
+    return leftNs() - scaledNs(TimeBudget.LOSSES_NS) - minNs - spareNs - laterSearchesNs;
   }
 
   /** Returns a budget in minutes with which the search could make this many more trials. */

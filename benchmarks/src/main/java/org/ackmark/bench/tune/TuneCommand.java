@@ -57,8 +57,8 @@ import picocli.CommandLine.Option;
       "Find log settings that meet a performance objective on this disk.",
       "",
       "Considers only settings within your data loss limit. Short tests compare",
-      "log variants and their parameters: delay, groups in flight, interval, lag and",
-      "preallocation. The two best settings are retested on new files."
+      "log variants and their parameters: delay, siblings, groups in flight, interval,",
+      "lag and preallocation. The best settings are retested on new files."
     },
     exitCodeList = {
       "0:a setting meets the objective",
@@ -169,8 +169,7 @@ public final class TuneCommand extends RecordingCommand {
       return dryRunVerdict(plan.session(), search);
     }
     requireOpening(plan.foreign());
-    return record(
-        plan.session(), search, recorded -> ended(recorded, search.result(), search.sizes()));
+    return record(plan.session(), search, recorded -> ended(plan, recorded, search));
   }
 
   private TuneCommand asked() {
@@ -278,7 +277,9 @@ public final class TuneCommand extends RecordingCommand {
     }
   }
 
-  private ExitCode ended(Recorded recorded, Optional<TuneResult> found, List<SizeLatencies> sizes) {
+  private ExitCode ended(TunePlan plan, Recorded recorded, TuneSession search) {
+    Optional<TuneResult> found = search.result();
+    List<SizeLatencies> sizes = search.sizes();
     Path results = recorded.results().path();
     RunStatus status = recorded.run().status();
     Optional<Path> tunedFile = found.flatMap(_ -> TunedFile.in(results));
@@ -300,7 +301,9 @@ public final class TuneCommand extends RecordingCommand {
       }
       print(JsonText.pretty(tree));
     } else {
-      Document text = found.map(TuneText::document).orElseGet(Document::new);
+      Document text =
+          found.map(verbose ? TuneText::document : TuneText::brief).orElseGet(Document::new);
+      tunedFile.ifPresent(file -> text.apart(UsageText.of(plan, found.orElseThrow(), file)));
       text.add(SizeLatencies.document(sizes)).add(BackgroundComparison.document(beside));
       print(text.render(terminal.style()));
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.LoadPlan;
@@ -162,7 +163,7 @@ record TunePlan(
   /** Returns the knobs that may be searched; the probe of the device can rule some out. */
   private List<String> knobs() {
     Candidates candidates = candidates();
-    return candidates.tried().stream()
+    return Stream.concat(candidates.tried().stream(), candidates.withCoarseKnobs().stream())
         .flatMap(each -> candidates.space().knobs(each).stream())
         .distinct()
         .sorted()
@@ -173,18 +174,19 @@ record TunePlan(
   /** Returns what the search will do, in a few lines. */
   List<String> summary() {
     List<String> lines = new ArrayList<>(Wrapping.lines("tune: " + requirement, COLUMNS, INDENT));
-    if (hasAlternatives()) {
-      lines.add(
-          shardings.size() > 1
-              ? "first tests each number of shards, and goes on with the best"
-              : "first tests each quorum, and goes on with the safest that meets the objective");
-    }
-    lines.add(
-        "searches the settings of %s, verifies the best%s; at most %s"
-            .formatted(
-                Quantities.count(candidates().tried().size(), "log"),
-                budget().reservedFinalists() == 1 ? "" : " two",
-                Quantities.duration(budgetNs)));
+    String verified =
+        hasAlternatives()
+            ? " for each " + (shardings.size() > 1 ? "number of shards" : "quorum")
+            : budget().reservedFinalists() == 1 ? "" : " two";
+    lines.addAll(
+        Wrapping.lines(
+            "searches the settings of %s, verifies the best%s; at most %s"
+                .formatted(
+                    Quantities.count(candidates().tried().size(), "log"),
+                    verified,
+                    Quantities.duration(budgetNs)),
+            COLUMNS,
+            INDENT));
     loads().needsInWords().ifPresent(lines::add);
     if (!foreign.isEmpty() && !store) {
       lines.add("plus a minute or two for each crash test that a setting of yours still needs");

@@ -1,12 +1,14 @@
 package org.ackmark.bench.tune;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.subject.LogSpec;
@@ -33,45 +35,52 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
   private static final long MAX_BLOCKS = 1_000;
 
   TuneResult of(TuningResult tuning, SyncDoubts syncs) {
-    Verdict verdict = TuneEvidence.judged(tuning.best(), requirement(), losses, syncs);
-    if (verdict.passed()) {
-      return of(tuning, Outcome.MET, null);
-    }
-    return switch (tuning.outcome()) {
-      case MET ->
-          of(
-              tuning,
-              Outcome.INCONCLUSIVE,
-              "The load tests passed, but " + verdict.sentence() + ".");
-      case INCONCLUSIVE -> of(tuning, Outcome.INCONCLUSIVE, openAnswer(tuning.best()));
-      case NOT_MET -> of(tuning, Outcome.NOT_MET, null);
-    };
+    Alternative verdict = verdict(tuning, syncs);
+    return of(tuning, verdict.outcome(), verdict.settle());
   }
 
   /** Returns the verdict of an alternative, which needs the same evidence as a recommendation. */
-  Alternative verdict(VerifiedSetting setting, SyncDoubts syncs) {
+  Alternative verdict(TuningResult tuning, SyncDoubts syncs) {
+    VerifiedSetting setting = tuning.best();
     Verdict evidence = TuneEvidence.judged(setting, requirement(), losses, syncs);
-    boolean unproven = setting.outcome() == Outcome.MET && !evidence.passed();
     String settle =
-        unproven
-            ? "The load tests passed, but " + evidence.sentence() + "."
-            : setting.outcome() == Outcome.INCONCLUSIVE ? openAnswer(setting) : null;
+        switch (setting.outcome()) {
+          case MET ->
+              evidence.passed() ? null : "The load tests passed, but " + evidence.sentence() + ".";
+          case INCONCLUSIVE -> openAnswer(setting);
+          case NOT_MET ->
+              delayMayHelp(tuning)
+                  ? "The machine paused, and no time was left to try fewer syncs. Use a larger"
+                      + " --time."
+                  : null;
+        };
     return new Alternative(
         setting.candidate().alternative(),
-        unproven ? Outcome.INCONCLUSIVE : setting.outcome(),
+        settle == null ? setting.outcome() : Outcome.INCONCLUSIVE,
         verified(setting, Place.NEAREST),
         settle);
   }
 
+  /** Returns whether pauses caused the miss of a setting, and the search had no time for delays. */
+  private boolean delayMayHelp(TuningResult tuning) {
+    VerifiedSetting best = tuning.best();
+    long paused =
+        best.blocks().stream().filter(it -> it.interference() == Interference.PAUSES).count();
+    return 2 * paused > best.blocks().size()
+        && best.terms().allMatch(term -> term.allows(best.ns(Slo.Statistic.P50)))
+        && space.knobs(best.candidate()).contains(SearchKnob.DELAY)
+        && best.candidate().options().groupDelayNs() == 0
+        && tuning.trials().tried().size() < 2;
+  }
+
   /** Returns the verdicts of all alternatives, also of those that had no setting to try. */
-  List<Alternative> verdicts(
-      List<VerifiedSetting> tried, List<RuledOut> untried, SyncDoubts syncs) {
+  List<Alternative> verdicts(List<TuningResult> tried, List<RuledOut> untried, SyncDoubts syncs) {
     Map<String, Alternative> all = new LinkedHashMap<>();
     untried.forEach(out ->
         all.put(
             out.candidate().alternative(),
             new Alternative(out.candidate().alternative(), Outcome.NOT_MET, ruledOut(out), null)));
-    tried.forEach(it -> all.put(it.candidate().alternative(), verdict(it, syncs)));
+    tried.forEach(it -> all.put(it.best().candidate().alternative(), verdict(it, syncs)));
     return List.copyOf(all.values());
   }
 
@@ -94,6 +103,8 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
         .settle(settle)
         .curves(new CurveRecords(tuning.trials(), tuning.best().candidate()).all())
         .skippedKnobs(space.skippedKnobs())
+        .diagnoses(diagnoses(tuning))
+        .baseline(baseline(tuning).orElse(null))
         .build();
   }
 
@@ -129,9 +140,6 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
     VerifiedSetting best = tuning.best();
     LogSpec log = best.candidate().log();
     List<String> notes = new ArrayList<>(unboundedP99(best));
-    if (!notes.isEmpty()) {
-      ranking(tuning).ifPresent(notes::add);
-    }
     log.provider()
         .flatMap(LogProvider::settings)
         .ifPresent(text -> notes.add("In the log's own terms: " + text + "."));
@@ -142,8 +150,11 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
               .formatted(log.shards(), ofEach.inWords()));
     }
     ownRanking(tuning.trials()).ifPresent(notes::add);
-    notes.addAll(new StallNotes(best).notes());
-    losses.covered(best.candidate()).ifPresent(notes::add);
+    tuning.ruledOut().stream()
+        .filter(
+            out -> best.outcome() == Outcome.NOT_MET && out.reason().startsWith(TimeBudget.NO_TIME))
+        .findFirst()
+        .ifPresent(out -> notes.add("%s was %s.".formatted(out.candidate().title(), out.reason())));
     tuning
         .unverifiedRate()
         .ifPresent(rate ->
@@ -157,6 +168,46 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
     log.replication()
         .ifPresent(on -> notes.addAll(requirement().replicas().orElseThrow().of(on).notes(on)));
     return notes;
+  }
+
+  private List<String> diagnoses(TuningResult tuning) {
+    List<String> diagnoses = new ArrayList<>();
+    if (!unboundedP99(tuning.best()).isEmpty()) {
+      ranking(tuning).ifPresent(diagnoses::add);
+    }
+    diagnoses.addAll(new StallNotes(tuning.best()).notes());
+    losses.covered(tuning.best().candidate()).ifPresent(diagnoses::add);
+    return diagnoses;
+  }
+
+  /** Returns the setting in use, or else the simplest, if it is another and had the same load. */
+  private Optional<TunedSetting> baseline(TuningResult tuning) {
+    Finalist best = tuning.best().finalist();
+    TrialTable table = tuning.trials();
+    return space.starts().stream()
+        .filter(it -> !table.of(it).isEmpty())
+        .min(Comparator.comparing((Candidate it) -> !it.inUse()).thenComparing(Candidate::changes))
+        .filter(it -> !it.equals(best.candidate()))
+        .filter(it -> table.of(it).getFirst().ratePerSecond() == best.ratePerSecond())
+        .map(it ->
+            tuning
+                .runnerUp()
+                .filter(rival -> rival.candidate().equals(it) && !rival.blocks().isEmpty())
+                .map(rival -> verified(rival, Place.RUNNER_UP))
+                .orElseGet(() -> searched(it, table)));
+  }
+
+  private TunedSetting searched(Candidate candidate, TrialTable table) {
+    RuledOut out = table.ruledOut(candidate);
+    return setting(candidate, Place.RULED_OUT, out.reason(), table.ns(candidate, Slo.Statistic.P99))
+        .p50Ns(measured(table.ns(candidate, Slo.Statistic.P50)))
+        .blocks(table.of(candidate).size())
+        .build();
+  }
+
+  /** Returns null for the time of a load that failed. */
+  private static Long measured(Long ns) {
+    return ns == null || ns > LatencyHistogram.LONGEST_NS ? null : ns;
   }
 
   /** Returns a sentence with the p99 if the answer does not name it: it has ranked the settings. */
@@ -243,6 +294,7 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
         .promiseBroken(
             verified.brokenPromise() != null || losses.broken(verified.candidate()).isPresent())
         .ratePerSecond(verified.finalist().ratePerSecond())
+        .p50Ns(measured(verified.ns(Slo.Statistic.P50)))
         .p99LowNs(p99.lowNs())
         .p99HighNs(p99.highNs())
         .blocks(verified.blocks().size())
@@ -271,7 +323,7 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
         .inUse(candidate.inUse())
         .options(candidate.settings())
         .reason(reason)
-        .p99Ns(p99Ns == null || p99Ns > LatencyHistogram.LONGEST_NS ? null : p99Ns) // it failed
+        .p99Ns(measured(p99Ns))
         .blocks(p99Ns == null ? 0 : 1)
         .shards(candidate.log().shards() == 1 ? null : candidate.log().shards())
         .mayLoseNs(loss.nsOrNull())

@@ -119,13 +119,12 @@ final class TuneSession extends RateExperiment {
       SyncDoubts syncs = SyncDoubts.of(recording.results().findings());
       AlternativeSearch alternatives = new AlternativeSearch(candidates, trials, judge);
       TuningResult tuning =
-          plan.hasAlternatives()
-              ? alternatives.tune(it ->
-                  progress.note(
-                      new TuneRecords(candidates.space(), budget, losses.known())
-                          .verdict(it, syncs)
-                          .clause()))
-              : new Tuner(candidates, trials, judge).tune();
+          alternatives.tune(it -> {
+            if (plan.hasAlternatives()) {
+              TuneRecords soFar = new TuneRecords(candidates.space(), budget, losses.known());
+              progress.note(soFar.verdict(it, syncs).clause());
+            }
+          });
       recording.throwIfStopped(); // Ctrl-C may have come together with the end of the budget
       // No busy machine excuses a broken log, and no other load makes up for it.
       String name = tuning.best().candidate().log().name();
@@ -152,11 +151,11 @@ final class TuneSession extends RateExperiment {
               .plusNotes(zones)
               .plusNotes(background)
               .plusNotes(ShardNotes.starved(verified).stream().toList())
-              .plusNotes(BottleneckNotes.of(tuning.best().blocks(), observations()));
+              .plusDiagnoses(BottleneckNotes.of(tuning.best().blocks(), observations()));
       if (plan.hasAlternatives() && lost.isEmpty()) {
         result =
             result.withAlternatives(
-                records.verdicts(alternatives.verdicts(), candidates.ruledOut(), syncs));
+                records.verdicts(alternatives.results(), candidates.ruledOut(), syncs));
       }
       return stored(recording);
     } finally {

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.objective.Requirement;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 
 /**
- * Finds a log configuration that meets the user's requirement. It searches with short load tests,
- * and then verifies the two best configurations with further tests. It accesses logs, the disk and
- * the clock only through {@link TimedTrials}. Not thread-safe; single use.
+ * Finds a log configuration that meets the user's requirement, on one quorum or number of shards.
+ * It searches with short load tests, and then verifies the two best configurations with further
+ * tests. It accesses logs, the disk and the clock only through {@link TimedTrials}. Not
+ * thread-safe; single use.
  */
 final class Tuner {
   /** Among settings that differ by less than this factor, the one nearest the defaults wins. */
@@ -21,15 +23,14 @@ final class Tuner {
   private final Requirement requirement;
   private final Candidates candidates;
   private final TimedTrials trials;
-  private final LossJudge losses;
   private final TrialTable table;
   private final List<RuledOut> ruledOut = new ArrayList<>();
+  private final List<Finalist> finalists = new ArrayList<>(); // the best first
 
-  Tuner(Candidates candidates, TimedTrials trials, LossJudge losses) {
+  Tuner(Candidates candidates, TimedTrials trials) {
     this.requirement = candidates.space().requirement();
     this.candidates = candidates;
     this.trials = trials;
-    this.losses = losses;
     this.table = new TrialTable(candidates.space());
   }
 
@@ -41,25 +42,62 @@ final class Tuner {
         throws IOException, InterruptedException;
   }
 
-  /** Runs the search and the verification; blocks until both have ended. */
-  TuningResult tune() throws IOException, InterruptedException {
-    boolean rateIsGiven = requirement.ratePerSecond().isPresent();
-    List<Finalist> finalists = new ArrayList<>(rateIsGiven ? atGivenRate() : atHighestRate());
+  /** Returns the setting with which its search begins, unless another has helped elsewhere. */
+  Candidate start() {
+    return candidates.likeliest();
+  }
+
+  /** Chooses the finalists by short load tests; blocks meanwhile. */
+  void search(Optional<Candidate> helped) throws IOException, InterruptedException {
+    finalists.addAll(
+        requirement.ratePerSecond().isPresent() ? atGivenRate(helped) : atHighestRate());
     ruledOut.addAll(candidates.ruledOut());
-    long ratePerSecond = finalists.getFirst().ratePerSecond();
-    Optional<Map<Candidate, String>> broken = crashTest(finalists);
-    Optional<TuningResult.Looser> looser = looser(ratePerSecond, finalists.size());
+  }
+
+  /** Returns the best setting of the search, like the next three methods only after it. */
+  Finalist leader() {
+    return finalists.getFirst();
+  }
+
+  List<Candidate> finalists() {
+    return finalists.stream().map(Finalist::candidate).toList();
+  }
+
+  /** Returns whether the best setting met the objective in a short load test, or had none. */
+  boolean isPromising() {
+    List<LoadTestResult> loads = table.of(leader().candidate());
+    return loads.isEmpty()
+        || loads.stream().anyMatch(it -> it.held() && requirement.terms().noneMatch(it::misses));
+  }
+
+  void dropRunnerUp() {
+    while (finalists.size() > 1) {
+      Candidate last = finalists.removeLast().candidate();
+      ruledOut.addFirst(table.of(last).isEmpty() ? unverified(last) : table.ruledOut(last));
+    }
+  }
+
+  private static RuledOut unverified(Candidate candidate) {
+    return RuledOut.untried(candidate, "not verified within the time limit");
+  }
+
+  /** Crashes and verifies the finalists, and leaves {@code reservedNs}; blocks meanwhile. */
+  TuningResult verify(LossJudge losses, long reservedNs) throws IOException, InterruptedException {
+    boolean rateIsGiven = requirement.ratePerSecond().isPresent();
+    long ratePerSecond = leader().ratePerSecond();
+    Optional<Map<Candidate, String>> broken = crashTest(losses);
+    Optional<TuningResult.Looser> looser = looser(ratePerSecond);
     List<VerifiedSetting> verified =
         broken.isPresent()
-            ? verified(finalists, broken.get(), rateIsGiven ? 0 : trials.leftNs() / 2)
+            ? verified(broken.get(), reservedNs, rateIsGiven ? reservedNs : halfOfRest(reservedNs))
             : finalists.stream().map(each -> unverified(each, null)).toList();
     VerifiedSetting best = best(verified);
     Optional<VerifiedSetting> other =
         verified.stream().filter(each -> !each.equals(best)).findFirst();
     HighestRate rates = new HighestRate(best, verified);
     boolean going = !rateIsGiven && broken.isPresent();
-    while (going && trials.verificationLoads(ratePerSecond, 0) >= TimeBudget.MIN_BLOCKS) {
-      going = rates.step(this::verifiedAlone);
+    while (going && trials.verificationLoads(ratePerSecond, reservedNs) >= TimeBudget.MIN_BLOCKS) {
+      going = rates.step(next -> verifiedAlone(next, reservedNs));
     }
     return new TuningResult(rates.found(), other, ruledOut, looser, rates.unverifiedRate(), table);
   }
@@ -68,9 +106,9 @@ final class Tuner {
    * The fastest settings of a third-party log may owe that to a broken promise, so the next ones
    * move up until one is sound.
    */
-  private Optional<Map<Candidate, String>> crashTest(List<Finalist> finalists)
+  private Optional<Map<Candidate, String>> crashTest(LossJudge losses)
       throws IOException, InterruptedException {
-    List<Candidate> tested = new ArrayList<>(finalists.stream().map(Finalist::candidate).toList());
+    List<Candidate> tested = new ArrayList<>(finalists());
     while (true) {
       Optional<Map<Candidate, String>> broken = losses.broken(tested);
       Optional<RuledOut> next =
@@ -91,10 +129,11 @@ final class Tuner {
     }
   }
 
-  private List<Finalist> atGivenRate() throws IOException, InterruptedException {
+  private List<Finalist> atGivenRate(Optional<Candidate> helped)
+      throws IOException, InterruptedException {
     long ratePerSecond = requirement.ratePerSecond().orElseThrow();
     return new KnobSearch(candidates.space(), trials, table, ratePerSecond)
-        .among(candidates, ruledOut);
+        .among(candidates, helped, ruledOut);
   }
 
   /** Raises the rates of all settings, then refines the winner's knobs at the rate it reached. */
@@ -117,22 +156,20 @@ final class Tuner {
   }
 
   /** On a slow machine, one verified setting is worth more than two with too few blocks. */
-  private List<Finalist> affordable(List<Finalist> finalists) {
-    long loads = trials.verificationLoads(finalists.getFirst().ratePerSecond(), 0);
-    if (loads >= (long) TimeBudget.MIN_BLOCKS * finalists.size()) {
-      return finalists;
+  private List<Finalist> affordable(List<Finalist> intact, long reservedNs) {
+    long loads = trials.verificationLoads(intact.getFirst().ratePerSecond(), reservedNs);
+    if (loads >= (long) TimeBudget.MIN_BLOCKS * intact.size()) {
+      return intact;
     }
-    for (Finalist each : finalists.subList(1, finalists.size())) {
-      ruledOut.addFirst(RuledOut.untried(each.candidate(), "not verified within the time limit"));
-    }
-    return List.of(finalists.getFirst());
+    intact.stream().skip(1).forEach(each -> ruledOut.addFirst(unverified(each.candidate())));
+    return List.of(intact.getFirst());
   }
 
-  private Optional<TuningResult.Looser> looser(long ratePerSecond, int finalists)
+  private Optional<TuningResult.Looser> looser(long ratePerSecond)
       throws IOException, InterruptedException {
     long firstNs = trials.loadNs(Stage.SEARCH, ratePerSecond);
     long loads = trials.verificationLoads(ratePerSecond, firstNs);
-    if (candidates.looser().isEmpty() || loads <= (long) TimeBudget.MIN_BLOCKS * finalists) {
+    if (candidates.looser().isEmpty() || loads <= (long) TimeBudget.MIN_BLOCKS * finalists.size()) {
       return Optional.empty();
     }
     Candidate candidate = candidates.looser().get();
@@ -140,8 +177,9 @@ final class Tuner {
         new TuningResult.Looser(candidate, trials.load(candidate, ratePerSecond, Stage.SEARCH)));
   }
 
+  /** A runner-up must leave {@code reservedNs}, and blocks beyond the minimum {@code keptNs}. */
   private List<VerifiedSetting> verified(
-      List<Finalist> finalists, Map<Candidate, String> broken, long reservedNs)
+      Map<Candidate, String> broken, long reservedNs, long keptNs)
       throws IOException, InterruptedException {
     List<VerifiedSetting> verified = new ArrayList<>();
     List<Finalist> intact = new ArrayList<>();
@@ -154,7 +192,8 @@ final class Tuner {
     }
     if (!intact.isEmpty()) {
       verified.addAll(
-          new Verification(trials, requirement.slo(), affordable(intact), reservedNs).run());
+          new Verification(trials, requirement.slo(), affordable(intact, reservedNs), keptNs)
+              .run());
     }
     return verified;
   }
@@ -165,11 +204,15 @@ final class Tuner {
   }
 
   /** Verifies one more rate, and leaves half of the time for further ones. */
-  private VerifiedSetting verifiedAlone(Finalist finalist)
+  private VerifiedSetting verifiedAlone(Finalist finalist, long reservedNs)
       throws IOException, InterruptedException {
-    return new Verification(trials, requirement.slo(), List.of(finalist), trials.leftNs() / 2)
+    return new Verification(trials, requirement.slo(), List.of(finalist), halfOfRest(reservedNs))
         .run()
         .getFirst();
+  }
+
+  private long halfOfRest(long reservedNs) {
+    return (trials.leftNs() + reservedNs) / 2;
   }
 
   /** Takes the best outcome, then the highest rate, then the lowest p99, then the defaults. */
@@ -182,10 +225,20 @@ final class Tuner {
     return verified.stream()
         .filter(each -> each.outcome() == first.outcome())
         .filter(each -> ALIKE * each.finalist().ratePerSecond() >= first.finalist().ratePerSecond())
-        .filter(each -> each.p99Ns() <= ALIKE * first.p99Ns())
+        .filter(each -> isAsFast(each, first))
         .min(
             Comparator.comparingInt((VerifiedSetting each) -> each.candidate().changes())
                 .thenComparingLong(VerifiedSetting::p99Ns))
         .orElseThrow();
+  }
+
+  /**
+   * An interval that includes the fastest shows no difference, but a wide one must not excuse a
+   * large one.
+   */
+  private static boolean isAsFast(VerifiedSetting setting, VerifiedSetting fastest) {
+    return setting.p99Ns() <= ALIKE * fastest.p99Ns()
+        || (setting.p99Ns() <= Verification.TOLERANCE * fastest.p99Ns()
+            && setting.rangeNs(Slo.Statistic.P99).low() <= fastest.p99Ns());
   }
 }

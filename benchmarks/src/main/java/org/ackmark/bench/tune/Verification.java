@@ -33,7 +33,7 @@ final class Verification {
    * The finalists are ranked when the favourite is, with confidence, not slower by more than this
    * factor.
    */
-  private static final double TOLERANCE = 1.15;
+  static final double TOLERANCE = 1.15;
 
   private final TimedTrials trials;
   private final Optional<Slo> slo;

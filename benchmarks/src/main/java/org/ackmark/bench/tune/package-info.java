@@ -8,7 +8,8 @@
  *     ├── SearchSpace         lists the values to try for each parameter (SearchKnob)
  *     └── Recovery            estimates the crash recovery time
  *   FloorCheck                stops early if the disk is too slow (SyncFloor, SyncProbe)
- *   Tuner                     runs the search within the time limit (TimedTrials, TimeBudget)
+ *   AlternativeSearch         searches each quorum, then verifies each (TimedTrials, TimeBudget)
+ *   Tuner                     does both for one quorum or number of shards
  *     ├── RisingSearch        selects the two best configurations, if no rate is given
  *     ├── KnobSearch          tunes the parameters at a fixed rate (TrialTable)
  *     ├── LossJudge           rejects configurations that violate their durability guarantee

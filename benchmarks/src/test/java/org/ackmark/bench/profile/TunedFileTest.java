@@ -52,6 +52,7 @@ class TunedFileTest {
             replication,
             null,
             null,
+            null,
             null);
     TunedFile.write(
         run,
@@ -67,6 +68,8 @@ class TunedFileTest {
             null,
             null,
             List.of(best),
+            null,
+            null,
             null,
             null,
             null,

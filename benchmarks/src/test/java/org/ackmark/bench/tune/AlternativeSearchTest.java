@@ -18,6 +18,7 @@ import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.subject.Sharding;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 
 class AlternativeSearchTest {
@@ -50,23 +51,49 @@ class AlternativeSearchTest {
     TimedTrials trials =
         machine.timed(all.space().requirement(), TimeUnit.MINUTES.toNanos(minutes));
     return new AlternativeSearch(all, trials, _ -> Optional.of(Map.of()))
-        .tune(it -> {
-          assertEquals(
-              1, Set.copyOf(machine.loaded).size(), "settings were searched before the verdict");
-          told.add(it.candidate().alternative() + " " + it.outcome());
-        });
+        .tune(it -> told.add(it.best().candidate().alternative() + " " + it.outcome()));
   }
 
   @Test
-  void shouldJudgeEachQuorumAndThenRefineTheSafestThatPasses() throws Exception {
+  void shouldJudgeEachQuorumAndTakeTheSafestThatPasses() throws Exception {
     TuningResult result = tune("p99<4ms,20k/s", 10);
-    assertEquals(List.of("1 of 1 MET", "2 of 3 MET", "3 of 5 NOT_MET"), told);
+    assertEquals(List.of("2 of 3 MET", "1 of 1 MET", "3 of 5 NOT_MET"), told);
     assertEquals("2 of 3", result.best().candidate().alternative());
-    assertTrue(Set.copyOf(machine.loaded).size() > 1, "nothing was refined");
+  }
+
+  /** Every default misses the objective, and so does a delay that applies only now and then. */
+  private static double pausingHost(WalOptions options) {
+    boolean fewSyncs = options.groupDelayNs() >= 900_000 && options.groupSiblings() == 0;
+    return 500_000 + options.groupDelayNs() + (fewSyncs ? 0 : 14e6);
   }
 
   @Test
-  void shouldKeepAVerdictIfNoTimeRemainsForRefining() throws Exception {
+  void shouldJudgeAQuorumByItsBestSettingAndTryThatFirstOnTheNext() throws Exception {
+    machine.model(AlternativeSearchTest::pausingHost);
+    TuningResult result = tune("p99<5ms,10k/s", 5);
+
+    assertEquals(List.of("2 of 3 MET", "1 of 1 MET", "3 of 5 NOT_MET"), told);
+    assertEquals(0, result.best().candidate().options().groupSiblings());
+    for (int replicas : new int[] {3, 5}) {
+      Candidate first =
+          machine.searched.stream()
+              .filter(it -> it.log().replicas() == replicas)
+              .toList()
+              .getFirst();
+      assertTrue(pausingHost(first.options()) < 5e6, first::title);
+    }
+  }
+
+  @Test
+  void shouldKeepTheDefaultSiblingsWhereTheyDoAsWell() throws Exception {
+    machine.model(options -> pausingHost(SearchKnob.SIBLINGS.with(options, 0)));
+    WalOptions best = tune("p99<5ms,10k/s", 10).best().candidate().options();
+    assertTrue(best.groupDelayNs() >= 900_000);
+    assertEquals(5, best.groupSiblings());
+  }
+
+  @Test
+  void shouldGiveAVerdictIfNoTimeRemainsForASearch() throws Exception {
     TuningResult result = tune("p99<50ms,20k/s", 2);
     assertEquals(Outcome.MET, result.outcome());
     assertEquals("3 of 5", result.best().candidate().alternative());
@@ -135,7 +162,7 @@ class AlternativeSearchTest {
                 all,
                 machine.timed(all.space().requirement(), TimeUnit.MINUTES.toNanos(10)),
                 _ -> Optional.of(Map.of()))
-            .tune(it -> told.add(it.candidate().alternative() + " " + it.outcome()));
+            .tune(it -> told.add(it.best().candidate().alternative() + " " + it.outcome()));
 
     assertEquals(List.of("1 shard MET", "4 shards MET"), told);
     assertEquals(1, result.best().candidate().log().shards());

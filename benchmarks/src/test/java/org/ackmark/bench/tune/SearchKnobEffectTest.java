@@ -95,6 +95,7 @@ class SearchKnobEffectTest {
     for (Variant variant : List.of(Variant.GROUP, Variant.MMAP_GROUP, Variant.GROUP_DIRECT)) {
       WalOptions options = small(variant).withGroup(GROUP_BYTES, HOUR, 0);
       all.add(new Effect(SearchKnob.DELAY, options, HOUR, 0, ROUNDS, Copy::syncs));
+      all.add(new Effect(SearchKnob.SIBLINGS, options, 0, WRITERS + 1, ROUNDS, Copy::syncs));
     }
     // A follower's network thread writes what has arrived as one group, and waits for it.
     all.add(

@@ -45,6 +45,9 @@ final class SimulatedTrials implements SettingTrials {
   /** The setting of each load, in order. */
   final List<WalOptions> loaded = new ArrayList<>();
 
+  /** The setting of each load of the search, in order. */
+  final List<Candidate> searched = new ArrayList<>();
+
   long elapsedNs = 4_000_000_000L; // the start of the JVM, and the doctor
   int stoppedLoads;
 
@@ -110,7 +113,7 @@ final class SimulatedTrials implements SettingTrials {
     TimedTrials timed = timed(candidates.space().requirement(), budgetNs);
     Tuner.LossJudge judge = _ -> Optional.of(broken).filter(_ -> spend(TimeBudget.LOSSES_NS));
     try {
-      return new Tuner(candidates, timed, judge).tune();
+      return new AlternativeSearch(candidates, timed, judge).tune(_ -> {});
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException(e);
     }
@@ -192,6 +195,7 @@ final class SimulatedTrials implements SettingTrials {
         return given.apply(verified.size() - 1);
       }
     } else {
+      searched.add(candidate);
       ns = luckyP99Ns.getOrDefault(variant, ns);
     }
     long held = capacityPerSecond(candidate);

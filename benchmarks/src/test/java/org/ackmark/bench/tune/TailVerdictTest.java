@@ -51,11 +51,16 @@ class TailVerdictTest {
 
   /** Tunes on a machine whose loads of the verification, counted from 0, are given. */
   private static TuneResult tune(String requirement, IntFunction<LoadTestResult> loads) {
+    return tune(requirement, 1_200, loads);
+  }
+
+  private static TuneResult tune(
+      String requirement, long seconds, IntFunction<LoadTestResult> loads) {
     Requirement asked = Requirement.parse(requirement);
     Candidates all =
         Candidates.of(
             asked, new Candidates.Facts(200_000, null, 4096), Optional.empty(), List.of());
-    TimeBudget budget = new TimeBudget(asked, 1_200_000 * MS, Scenario.PLAIN);
+    TimeBudget budget = new TimeBudget(asked, seconds * 1_000 * MS, Scenario.PLAIN);
     SimulatedTrials machine = new SimulatedTrials(1, 0).model(_ -> 2e6).verifying(loads);
     TuningResult tuning = machine.tune(all, budget.budgetNs(), Map.of());
     return new TuneRecords(all.space(), budget, TuneRecordsTest.crashTested(tuning))
@@ -134,18 +139,30 @@ class TailVerdictTest {
   }
 
   @Test
-  void shouldNotSayNoWherePausesDecide() {
-    TuneResult result = tune(P99, _ -> stalled(3, Interference.PAUSES));
-    assertAnswer(Outcome.INCONCLUSIVE, "Machine pauses, not the setting", result);
-    assertAnswer(Outcome.INCONCLUSIVE, "--slo 'p99<1200ms' and --slo 'p95<10ms' at 800/s", result);
+  void shouldCountPausesInEveryLoadAsTheCostOfTheSetting() {
+    assertAnswer(Outcome.NOT_MET, "comes nearest", tune(P99, _ -> stalled(3, Interference.PAUSES)));
     assertEquals(Outcome.NOT_MET, tune(P99, _ -> stalled(3, null)).outcome());
+  }
+
+  @Test
+  void shouldNotSayNoWherePausesHitOnlySomeLoads() {
+    TuneResult result =
+        tune(P99, n -> n < TimeBudget.FINALISTS ? QUICK : stalled(3, Interference.PAUSES));
+    assertAnswer(Outcome.INCONCLUSIVE, "The machine paused in 4 of 5 load tests", result);
+    assertAnswer(Outcome.INCONCLUSIVE, "--slo 'p99<1200ms' and --slo 'p95<10ms' at 800/s", result);
+  }
+
+  @Test
+  void shouldNotSayNoBecauseOfPausesBeforeADelayWasTried() {
+    TuneResult result = tune(P99, 60, _ -> stalled(3, Interference.PAUSES));
+    assertAnswer(Outcome.INCONCLUSIVE, "no time was left to try fewer syncs", result);
   }
 
   @Test
   void shouldNotBlamePausesForASlowMedian() {
     TuneResult result = tune("p99<1ms,800/s", _ -> PAUSED);
     assertEquals(Outcome.NOT_MET, result.outcome());
-    assertFalse(text(result).contains("Machine pauses"), text(result));
+    assertFalse(text(result).contains("The machine paused"), text(result));
   }
 
   @Test

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.tune.SettingTrials.Stage;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 
 class TimeBudgetTest {
@@ -32,9 +34,9 @@ class TimeBudgetTest {
   void shouldEndTheSearchWhileThereIsTimeToVerify() {
     SimulatedTrials machine = new SimulatedTrials(1, 0);
     TimedTrials trials = machine.timed(Requirement.parse("20k/s"), 300 * SECOND_NS);
-    assertTrue(trials.allowsSearch(20_000));
+    assertTrue(trials.allowsSearch(Candidate.of(WalOptions.of(Variant.GROUP)), 20_000));
     machine.elapsedNs = 200 * SECOND_NS;
-    assertFalse(trials.allowsSearch(20_000));
+    assertFalse(trials.allowsSearch(Candidate.of(WalOptions.of(Variant.GROUP)), 20_000));
     assertTrue(trials.verificationLoads(20_000, TimeBudget.LOSSES_NS) >= 2 * TimeBudget.MIN_BLOCKS);
   }
 }

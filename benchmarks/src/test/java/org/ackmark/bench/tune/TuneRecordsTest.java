@@ -181,7 +181,7 @@ class TuneRecordsTest {
             "If you can accept losing 20 ms and 4 MiB, consider async: its p99 was about 40.0 µs in"
                 + " one short trial"),
         text);
-    assertTrue(text.contains("us), runner-up "), text);
+    assertTrue(text.contains("), runner-up "), text);
     assertTrue(text.contains("slower in the search: p99 50.0 ms"), text);
     assertTrue(text.contains("may lose any number of writes when the power fails"), text);
     assertEquals(WalOptions.of(Variant.MMAP_GROUP), WalOptions.of(result.best().options()));

@@ -72,7 +72,8 @@ class ZoneSearchTest {
     String reason = tune(seven, 3).ruledOut().getLast().reason();
     assertTrue(reason.matches("not tested within the time limit; .* about --time [0-9]m"), reason);
     long minutes = Long.parseLong(reason.replaceAll("[^0-9]", ""));
-    assertEquals(7, tune(seven, minutes).trials().tried().size());
+    assertEquals(7, seven.tried().size());
+    assertTrue(tune(seven, minutes).trials().tried().containsAll(seven.tried()));
   }
 
   @Test

@@ -8,8 +8,7 @@ import org.ackmark.results.Objective;
  * tune}. Immutable.
  *
  * @param name such as {@code 2 of 3} or {@code 4 shards}
- * @param setting the setting on which the verdict rests. Only one alternative's settings are
- *     searched
+ * @param setting the best setting that was found for it, on which the verdict rests
  * @param settle how to get a conclusive verdict; absent if this is one
  */
 public record Alternative(

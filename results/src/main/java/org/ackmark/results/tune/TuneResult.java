@@ -33,6 +33,9 @@ import org.ackmark.results.tune.TunedSetting.Place;
  * @param storeKeys the number of keys in the store whose puts were timed; absent for a bare log
  * @param alternatives the verdict of each quorum or number of shards; absent unless there are
  *     several. Since 1.8
+ * @param baseline the setting in use, or else the default, under the load of the best; absent if it
+ *     is the best, or was not measured so. Since 1.9, like the next field
+ * @param diagnoses what limited the best setting, and details of its tests; earlier among the notes
  */
 @RecordBuilder
 public record TuneResult(
@@ -50,7 +53,9 @@ public record TuneResult(
     List<KnobCurve> curves,
     List<String> skippedKnobs,
     Integer storeKeys,
-    List<Alternative> alternatives)
+    List<Alternative> alternatives,
+    TunedSetting baseline,
+    List<String> diagnoses)
     implements TuneResultBuilder.With {
   private static final String FILE = "tune.json";
 
@@ -59,6 +64,7 @@ public record TuneResult(
     Checks.present("outcome", outcome);
     Checks.text("crash", crash);
     notes = notes == null ? List.of() : List.copyOf(notes);
+    diagnoses = diagnoses == null || diagnoses.isEmpty() ? null : List.copyOf(diagnoses);
     settings = List.copyOf(settings);
     curves = curves == null ? List.of() : List.copyOf(curves);
     skippedKnobs = skippedKnobs == null ? List.of() : List.copyOf(skippedKnobs);
@@ -71,6 +77,12 @@ public record TuneResult(
   /** Returns a copy with more notes after its own. */
   public TuneResult plusNotes(List<String> more) {
     return withNotes(Stream.concat(notes.stream(), more.stream()).toList());
+  }
+
+  /** Returns a copy with more diagnoses after its own. */
+  public TuneResult plusDiagnoses(List<String> more) {
+    return withDiagnoses(
+        diagnoses == null ? more : Stream.concat(diagnoses.stream(), more.stream()).toList());
   }
 
   /** Replaces the run's {@code tune.json} atomically and syncs it. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Tone;
 import org.ackmark.results.tune.TunedSetting.Place;
@@ -18,12 +19,70 @@ public final class TuneText {
 
   private TuneText() {}
 
+  /** Returns the answer, what it gains, and the verdict of each quorum or number of shards. */
+  public static Document brief(TuneResult result) {
+    TuneWords words = new TuneWords(result);
+    Document text = new Document(INDENT).strong(words.answer());
+    if (result.baseline() != null && result.best().p99Ns() != null) {
+      text.space().table(beside(result.best(), result.baseline()));
+    }
+    if (result.alternatives() != null) {
+      text.space().table(verdicts(result.alternatives()));
+    }
+    text.space();
+    words.notes().forEach(text::paragraph);
+    return text;
+  }
+
+  private static Columns<TunedSetting> beside(TunedSetting best, TunedSetting baseline) {
+    String first = best.place() == Place.RECOMMENDED ? "recommended" : "nearest";
+    String second = baseline.inUse() ? "in use" : "default";
+    return Columns.of(List.of(best, baseline))
+        .text("", it -> it.equals(best) ? first : second)
+        .text("setting", TuneWords::withoutAlternative)
+        .number("p50", it -> time(it.p50Ns()))
+        .number("p99", it -> time(it.p99Ns()))
+        .number("tests", it -> Integer.toString(it.blocks()));
+  }
+
+  private static Columns<Alternative> verdicts(List<Alternative> alternatives) {
+    return Columns.of(alternatives)
+        .text(
+            alternatives.getFirst().name().contains("shard") ? "shards" : "quorum",
+            Alternative::name)
+        .text("best setting", it -> TuneWords.withoutAlternative(it.setting()))
+        .number("rate", it -> rate(it.setting().ratePerSecond()))
+        .number("p50", it -> time(it.setting().p50Ns()))
+        .number("p99", it -> time(it.setting().p99Ns()))
+        .text(
+            "objective",
+            it ->
+                switch (it.outcome()) {
+                  case MET -> "met";
+                  case NOT_MET -> "missed";
+                  case INCONCLUSIVE -> "inconclusive";
+                })
+        .without(hasOneRate(alternatives) ? List.of("rate") : List.of());
+  }
+
+  private static boolean hasOneRate(List<Alternative> alternatives) {
+    return alternatives.stream().map(it -> it.setting().ratePerSecond()).distinct().count() == 1;
+  }
+
+  private static String rate(Long perSecond) {
+    return perSecond == null ? "" : Quantities.number(perSecond) + "/s";
+  }
+
+  private static String time(Long ns) {
+    return ns == null ? "" : Quantities.time(ns);
+  }
+
+  /** Returns the {@link #brief} text, the diagnoses, and the reasons against the other settings. */
   public static Document document(TuneResult result) {
     TuneWords words = new TuneWords(result);
-    Document text = new Document(INDENT);
+    Document text = brief(result);
+    words.diagnoses().forEach(text::paragraph);
     words.alternatives().forEach(text::paragraph);
-    text.space().strong(words.answer());
-    words.remarks().forEach(text::paragraph);
     List<TunedSetting> others =
         result.notable().stream()
             .skip(1)

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.ackmark.results.Objective;
+import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.tune.TunedSetting.Time;
@@ -42,7 +42,7 @@ public record TuneWords(TuneResult result) {
     };
   }
 
-  /** Returns a sentence for each of several alternatives, and one on how far it was tuned. */
+  /** Returns a sentence for each of several alternatives, and advice on those that are open. */
   public List<String> alternatives() {
     if (result.alternatives() == null) {
       return List.of();
@@ -54,24 +54,19 @@ public record TuneWords(TuneResult result) {
             lines.add(
                 "%s with %s: %s."
                     .formatted(
-                        it.clause(),
-                        it.setting().setting().replaceFirst(" on \\d+(/| shards).*", ""),
-                        reason(it.setting()))));
+                        it.clause(), withoutAlternative(it.setting()), reason(it.setting()))));
     result.alternatives().stream()
         .map(Alternative::settle)
         .filter(Objects::nonNull)
         .distinct()
         .filter(it -> !it.equals(result.settle()))
         .forEach(lines::add);
-    if (result.alternatives().stream()
-        .anyMatch(it ->
-            it.outcome() != Objective.Outcome.MET
-                && it.setting().blocks() > 0
-                && !it.setting().setting().equals(result.best().setting()))) {
-      lines.add(
-          "Other settings may do better; to search those of one of these, tune it by itself.");
-    }
     return lines;
+  }
+
+  /** Returns the name of a setting without its quorum or shards. */
+  static String withoutAlternative(TunedSetting setting) {
+    return setting.setting().replaceFirst(" on \\d+(/| shards).*", "");
   }
 
   public String headline() {
@@ -89,8 +84,17 @@ public record TuneWords(TuneResult result) {
     };
   }
 
-  /** Returns additional notes, one sentence each. */
+  /** Returns the diagnoses, and then the {@link #notes}. */
   public List<String> remarks() {
+    return Stream.concat(diagnoses().stream(), notes().stream()).toList();
+  }
+
+  List<String> diagnoses() {
+    return Objects.requireNonNullElse(result.diagnoses(), List.of());
+  }
+
+  /** Returns what else the user must know or can do, one sentence each. */
+  List<String> notes() {
     List<String> remarks = new ArrayList<>(result.notes());
     if (result.settle() != null) {
       remarks.add(result.settle());

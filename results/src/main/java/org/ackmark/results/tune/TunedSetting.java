@@ -41,6 +41,8 @@ import org.ackmark.results.crash.LossBound;
  *     none. Since 1.7
  * @param shards the number of logs with these options; absent for one. The loss limits are those of
  *     all together. Since 1.8
+ * @param p50Ns the median response time; absent unless it was verified or is the baseline. Since
+ *     1.9
  */
 @RecordBuilder
 public record TunedSetting(
@@ -63,7 +65,8 @@ public record TunedSetting(
     String replication,
     List<Time> times,
     String knownFlaws,
-    Integer shards) {
+    Integer shards,
+    Long p50Ns) {
 
   /**
    * A statistic of the response time over all records, or of the typical block if that is higher.

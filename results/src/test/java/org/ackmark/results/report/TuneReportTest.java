@@ -45,6 +45,7 @@ class TuneReportTest {
         null,
         null,
         null,
+        null,
         null);
   }
 
@@ -77,6 +78,8 @@ class TuneReportTest {
                     new Point("500us", 500_000L, 600_000, 900_000, 3, true, true),
                     new Point("2ms", 2_000_000L, 1_400_000, 2_600_000, 1, true, false)))),
         List.of(),
+        null,
+        null,
         null,
         null);
   }
