@@ -62,7 +62,8 @@ import org.ackmark.wal.store.LogOpener;
  * closes the log without waiting, and other blocking calls throw an {@link IllegalStateException}.
  * Thread-safe.
  */
-public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Identified {
+public final class QuorumWal
+    implements Wal, AcknowledgesByWatermark, Backup.Identified, Backup.SnapshotChecker {
   /** The maximum number of bytes of a request that brings one record, without the record. */
   private static final int MAX_REQUEST_HEAD_BYTES = 1 << 10;
 

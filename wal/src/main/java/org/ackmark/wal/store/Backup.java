@@ -90,12 +90,15 @@ public final class Backup {
      * Throws if records may have been acknowledged elsewhere that this log lacks. Does not block.
      */
     void requireCurrent() throws IOException;
+  }
 
+  /** An {@link Identified} log that checks the snapshot in its directory for damage. */
+  public interface SnapshotChecker extends Identified {
     /**
      * Asks the log to check the snapshot in its directory soon, because a backup may have met
      * damage in it. Does not block.
      */
-    default void suspectSnapshot() {}
+    void suspectSnapshot();
   }
 
   /**

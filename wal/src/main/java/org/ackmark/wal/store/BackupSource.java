@@ -73,8 +73,14 @@ record BackupSource(
     try {
       return readNewest(copy);
     } catch (IOException e) { // the error of a failed read does not say which file it concerns
-      identified().ifPresent(Backup.Identified::suspectSnapshot);
+      suspectSnapshot();
       throw e;
+    }
+  }
+
+  private void suspectSnapshot() {
+    if (identified().orElse(null) instanceof Backup.SnapshotChecker checker) {
+      checker.suspectSnapshot();
     }
   }
 
@@ -103,7 +109,7 @@ record BackupSource(
         if (lsn == 0 || lsn + 1 < firstLsn) {
           throw e;
         }
-        identified().ifPresent(Backup.Identified::suspectSnapshot);
+        suspectSnapshot();
         damage = e;
         damagedLsn = lsn;
       } catch (NoSuchFileException | IllegalArgumentException e) {
