@@ -74,7 +74,9 @@ final class Leader implements Acknowledgements.Source {
 
   @Override
   public IOException tooLate(long lsn, Level level) {
-    return tooFew("lsn=" + lsn + " did not reach " + level);
+    boolean delayed = level == Level.SYNCED && own.log().delaysSyncs();
+    String after = delayed ? ", which includes the group commit delay," : "";
+    return tooFew("lsn=" + lsn + " did not reach " + level + after);
   }
 
   @Override
