@@ -1,6 +1,5 @@
 package org.ackmark.results;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -87,11 +86,6 @@ public record Point(
     return variant
         + Replication.labelOf(this)
         + (shards() == 1 ? "" : " on " + shards() + " shards");
-  }
-
-  /** Like {@link #variantWithQuorum}, with the network if others have the same zones on another. */
-  public String variantAmong(List<Point> all) {
-    return variantWithQuorum() + Zoning.networkAmong(this, all);
   }
 
   /**

@@ -21,8 +21,8 @@ import org.ackmark.results.ThreadKind;
 import picocli.CommandLine.Option;
 
 /**
- * The options that shape the open loop of {@code load} and {@code tune}. Only the shards take a
- * list.
+ * The options that shape the open loop of {@code load} and {@code tune}. Only the shards and, for
+ * {@code load}, the record size take a list.
  */
 public final class OpenLoadOptions extends ParameterOptions {
   private static final int MAX_CALLBACKS = 1 << 20;
@@ -31,9 +31,12 @@ public final class OpenLoadOptions extends ParameterOptions {
   @Option(
       names = "--record-bytes",
       defaultValue = "1KiB",
-      description = "Size of a record (default: ${DEFAULT-VALUE}).")
+      split = "(?<=[Bb]),",
+      splitSynopsisLabel = ",",
+      description =
+          "Size of a record; load takes several, such as 128B,4KiB (default: ${DEFAULT-VALUE}).")
   @Within(min = "1B", max = "16MiB")
-  private long recordBytes;
+  private List<Long> recordBytes;
 
   @Option(
       names = "--threads",
@@ -94,7 +97,8 @@ public final class OpenLoadOptions extends ParameterOptions {
     }
     return counts.stream()
         .sorted()
-        .map(it -> new Sharding(it.intValue(), meanRecordBytes(), KnobValues.fixedBy(settings)))
+        .map(it ->
+            new Sharding(it.intValue(), meanRecordSizes().getLast(), KnobValues.fixedBy(settings)))
         .toList();
   }
 
@@ -103,8 +107,22 @@ public final class OpenLoadOptions extends ParameterOptions {
     return background.directory(background.io().isPresent());
   }
 
+  /** Returns the mean size of a record for each given size, in rising order. */
+  public List<Integer> meanRecordSizes() {
+    return recordBytes.stream().map(scenario()::meanRecordBytes).distinct().sorted().toList();
+  }
+
+  /**
+   * Returns the mean size of a record.
+   *
+   * @throws UsageException if several sizes were given
+   */
   public int meanRecordBytes() {
-    return scenario().meanRecordBytes(recordBytes);
+    if (meanRecordSizes().size() > 1) {
+      throw new UsageException(
+          "--record-bytes takes one size here; compare several with ackmark load");
+    }
+    return meanRecordSizes().getFirst();
   }
 
   /**

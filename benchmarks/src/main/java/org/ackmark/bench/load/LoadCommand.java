@@ -35,6 +35,7 @@ import picocli.CommandLine.Option;
       "Each write is timed from its scheduled send time, even if it was sent later.",
       "Tests a range of rates unless --rate is given. With --slo, finds the highest rate that meets"
           + " a latency objective.",
+      "At given rates, several logs, settings, quorums or record sizes take turns in four blocks.",
       "The log runs on this machine. For a replicated log, this machine runs the leader."
     },
     modelTransformer = ReplicationOptions.OnlySteadyLogs.class,
@@ -51,6 +52,7 @@ import picocli.CommandLine.Option;
       "",
       "Example: ackmark load --dir /mnt/disk/ackmark-data --variant group",
       "         ackmark load --rate 20k/s --rate 40k/s --time 30s",
+      "         ackmark load --rate 5k/s --variant group,sync --record-bytes 128B,4KiB",
       "         ackmark load --slo 'p99<2ms,max<50ms'",
       "         ackmark load --rate 5k/s --background checkpoint",
       "         ackmark load --quorum 3/2/2 --processes 3 --rate 5k/s"
@@ -106,7 +108,7 @@ public final class LoadCommand extends RecordingCommand {
   @Option(
       names = "--time",
       defaultValue = "5s",
-      description = "Measure each rate for this long (default: ${DEFAULT-VALUE}).")
+      description = "Measure each rate for this long, in each block (default: ${DEFAULT-VALUE}).")
   @Within(min = "100ms", max = "24h")
   @Formerly("--duration")
   private long duration;
@@ -146,22 +148,26 @@ public final class LoadCommand extends RecordingCommand {
             : "applies only to key-value stores, but load measures logs";
     typed().refuse(why + "; use ackmark quorum run --engine", "--engine");
 
+    List<Integer> sizes = traffic.meanRecordSizes();
     return new LoadPlan(
-        session(replication.source(), doctor).withSecondDirectory(traffic.secondDirectory()),
-        subjects(),
-        tuned.overrides(overrides),
-        arrival,
-        rates,
-        Optional.ofNullable(slo),
-        duration,
-        warmUp == null ? WarmUp.AUTO : WarmUp.fixed(warmUp),
-        traffic.meanRecordBytes(),
-        traffic.threads,
-        traffic.writers(),
-        seed().orElseGet(SessionOptions::newSeed),
-        /* cleansAll= */ true,
-        traffic.scenario(),
-        traffic.store);
+            session(replication.source(), doctor).withSecondDirectory(traffic.secondDirectory()),
+            subjects(),
+            tuned.overrides(overrides),
+            arrival,
+            rates,
+            Optional.ofNullable(slo),
+            duration,
+            warmUp == null ? WarmUp.AUTO : WarmUp.fixed(warmUp),
+            sizes.getLast(),
+            traffic.threads,
+            traffic.writers(),
+            seed().orElseGet(SessionOptions::newSeed),
+            /* cleansAll= */ true,
+            traffic.scenario(),
+            traffic.store,
+            /* blocks= */ 1,
+            sizes.subList(0, sizes.size() - 1))
+        .interleaved();
   }
 
   private List<LogSpec> subjects() {

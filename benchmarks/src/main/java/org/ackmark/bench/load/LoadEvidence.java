@@ -64,6 +64,11 @@ record LoadEvidence(
     }
     SlowCommits slowerHalf = slow.getOrDefault(Slo.Statistic.P50, commits);
     boolean hasTail = commits.fromNs() >= MIN_TAIL_FACTOR * slowerHalf.fromNs();
-    return machine.limitOfSlowCommits(log, hasTail ? commits : slowerHalf);
+    Limit limit = machine.limitOfSlowCommits(log, hasTail ? commits : slowerHalf);
+    // A group commit delay makes commits queue, and may be the reason why the objective is met.
+    boolean met = slo.filter(it -> it.outcome(response) == Outcome.MET).isPresent();
+    return met && limit.cause() == Limit.Cause.QUEUE
+        ? new Limit(limit.cause(), limit.evidence(), null)
+        : limit;
   }
 }

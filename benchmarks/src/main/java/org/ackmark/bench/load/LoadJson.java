@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.answer.LoadCurve;
 import org.ackmark.results.answer.OverriddenSettings;
 import org.ackmark.results.json.JsonText;
 
@@ -18,12 +17,12 @@ final class LoadJson {
     Map<String, Object> tree = new LinkedHashMap<>();
     tree.put("status", outcome.status());
     tree.put("results", outcome.results().toString());
-    tree.put("variants", outcome.variants().stream().map(LoadJson::variant).toList());
+    tree.put(
+        "variants", outcome.variants().stream().map(it -> variant(outcome.plan(), it)).toList());
     if (!outcome.background().isEmpty()) {
       tree.put("background", outcome.background());
     }
-    LoadCurve.comparison(LoadCurve.of(outcome.observations()))
-        .ifPresent(it -> tree.put("comparison", it));
+    outcome.comparison().ifPresent(it -> tree.put("comparison", it));
     List<String> overridden = OverriddenSettings.of(outcome.observations(), label -> label);
     if (!overridden.isEmpty()) {
       tree.put("overriddenSettings", overridden);
@@ -32,7 +31,7 @@ final class LoadJson {
     return JsonText.pretty(tree);
   }
 
-  private static Map<String, Object> variant(VariantOutcome outcome) {
+  private static Map<String, Object> variant(LoadPlan plan, VariantOutcome outcome) {
     Map<String, Object> tree = new LinkedHashMap<>();
     LogSpec subject = outcome.subject();
     tree.put("variant", subject.name());
@@ -40,17 +39,21 @@ final class LoadJson {
     if (subject.shards() > 1) {
       tree.put("shards", subject.shards());
     }
+    if (plan.recordSizes().size() > 1) {
+      tree.put("recordBytes", outcome.recordBytes());
+    }
     if (outcome.capacityPerSecond() > 0) {
       tree.put("capacityPerSecond", outcome.capacityPerSecond());
     }
     outcome.slo().ifPresent(slo -> tree.put("slo", slo.toString()));
-    outcome.objective().ifPresent(objective -> tree.put("outcome", objective.outcome()));
+    outcome.slo().ifPresent(_ -> tree.put("outcome", outcome.outcome()));
     outcome.highestPerSecond().ifPresent(rate -> tree.put("highestPerSecond", rate));
     return tree;
   }
 
   static String dryRun(LoadPlan plan) {
     Map<String, Object> tree = new LinkedHashMap<>(plan.resolvedTree());
+    tree.put("blocks", plan.blocks());
     tree.put("seed", plan.seed());
     tree.put("timeNs", plan.timeNs());
     plan.maxBytes().ifPresent(bytes -> tree.put("maxBytes", bytes));

@@ -2,12 +2,15 @@ package org.ackmark.bench.load;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.answer.LoadCurve;
+import org.ackmark.results.tradeoff.LoadNames;
 
 /**
  * The results of an {@code ackmark load} run, for all measured logs.
@@ -29,7 +32,19 @@ record LoadOutcome(
   }
 
   List<Objective> objectives() {
-    return variants.stream().flatMap(variant -> variant.objective().stream()).toList();
+    return variants.stream().flatMap(variant -> variant.objective(name(variant)).stream()).toList();
+  }
+
+  String name(VariantOutcome variant) {
+    return plan.name(variant.subject(), variant.recordBytes());
+  }
+
+  LoadNames names() {
+    return LoadNames.of(plan.names().profile(), observations);
+  }
+
+  Optional<String> comparison() {
+    return LoadCurve.comparison(names(), observations);
   }
 
   /**
@@ -37,8 +52,7 @@ record LoadOutcome(
    * or, without an objective, none was.
    */
   Outcome objective() {
-    boolean allTried =
-        plan.slo().isEmpty() ? !variants.isEmpty() : variants.size() == plan.subjects().size();
+    boolean allTried = plan.slo().isEmpty() ? !variants.isEmpty() : variants.size() == plan.rows();
     Outcome ofRest = allTried ? Outcome.MET : Outcome.INCONCLUSIVE;
     return Outcome.ofAll(
         Stream.concat(Stream.of(ofRest), objectives().stream().map(Objective::outcome)));

@@ -1,5 +1,6 @@
 package org.ackmark.bench.load;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.ackmark.bench.measure.ShardNeeds;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.Slo;
@@ -21,9 +23,11 @@ import org.ackmark.bench.session.Disturbance;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.Point;
 import org.ackmark.results.Run;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.answer.SeparateDisk;
+import org.ackmark.results.tradeoff.LoadNames;
 import org.ackmark.wal.Preallocation;
 
 /**
@@ -44,6 +48,8 @@ import org.ackmark.wal.Preallocation;
  *     their segment files are truncated, as in {@code ackmark run}
  * @param scenario has the place in which background I/O runs while an objective is judged
  * @param store whether the records are put into a store on each log
+ * @param blocks how often the logs take turns at the given rates
+ * @param smallerRecordBytes further record sizes, in rising order, with which each log is measured
  */
 @RecordBuilder
 public record LoadPlan(
@@ -61,7 +67,9 @@ public record LoadPlan(
     long seed,
     boolean cleansAll,
     Scenario scenario,
-    boolean store)
+    boolean store,
+    int blocks,
+    List<Integer> smallerRecordBytes)
     implements LoadPlanBuilder.With {
   /** Time beside each rate: opening the log, preparing files, probing, settling. */
   private static final long BESIDE_NS = 2_000_000_000L;
@@ -84,13 +92,46 @@ public record LoadPlan(
   /** Without a rate or an objective, background I/O is compared at this share of the capacity. */
   static final int COMPARED_PERCENT = 25;
 
+  /** The fewest blocks that give an interval, and each order of the logs equally often. */
+  private static final int COMPARED_BLOCKS = 4;
+
   /** Begins a load with Poisson arrivals, on logs whose settings no option has changed. */
   public static LoadPlanBuilder on(SessionOptions session, List<LogSpec> subjects) {
     return LoadPlanBuilder.builder()
         .session(session)
         .subjects(subjects)
         .overrides(List.of())
-        .arrival(Arrival.POISSON);
+        .arrival(Arrival.POISSON)
+        .blocks(1)
+        .smallerRecordBytes(List.of());
+  }
+
+  /** Returns the plan with several blocks, if it compares logs or record sizes at given rates. */
+  LoadPlan interleaved() {
+    return rows() > 1 && !needsCapacity() && !compares() ? withBlocks(COMPARED_BLOCKS) : this;
+  }
+
+  /** Returns the number of combinations of log and record size. */
+  int rows() {
+    return subjects.size() * recordSizes().size();
+  }
+
+  List<Integer> recordSizes() {
+    return Stream.concat(smallerRecordBytes.stream(), Stream.of(recordBytes)).toList();
+  }
+
+  /** Returns the name of a log with records of this size. */
+  String name(LogSpec log, int bytes) {
+    return names().of(LoadMetrics.point(withRecordBytes(bytes), log, 0));
+  }
+
+  LoadNames names() {
+    List<Point> points =
+        recordSizes().stream()
+            .map(this::withRecordBytes)
+            .flatMap(sized -> subjects.stream().map(it -> LoadMetrics.point(sized, it, 0)))
+            .toList();
+    return new LoadNames(new JsonMapper().valueToTree(resolvedTree()), points);
   }
 
   /** Returns what distinguishes its results from those of a plain load on the bare log. */
@@ -133,7 +174,10 @@ public record LoadPlan(
       return new Search(capacityPerSecond);
     }
     if (!compares()) {
-      return needsCapacity() ? GivenRates.sweep(capacityPerSecond) : GivenRates.of(ratesPerSecond);
+      return needsCapacity()
+          ? GivenRates.sweep(capacityPerSecond)
+          : GivenRates.of(
+              Collections.nCopies(blocks, ratesPerSecond).stream().flatMap(List::stream).toList());
     }
     List<Long> compared =
         needsCapacity()
@@ -154,9 +198,9 @@ public record LoadPlan(
     return scenario.background() != null;
   }
 
-  /** Returns the loads that one compared rate takes; 1 if nothing is compared. */
+  /** Returns the loads that one given or compared rate takes. */
   private int loadsPerRate() {
-    return compares() ? SeparateDisk.MIN_BLOCKS * session.backgroundPlaces().size() : 1;
+    return compares() ? SeparateDisk.MIN_BLOCKS * session.backgroundPlaces().size() : blocks;
   }
 
   /** Returns how many loads one variant gets: exactly, at most, or about. */
@@ -234,7 +278,7 @@ public record LoadPlan(
   }
 
   long timeNs() {
-    return subjects.stream().mapToLong(this::timeNs).sum();
+    return recordSizes().size() * subjects.stream().mapToLong(this::timeNs).sum();
   }
 
   private long timeNs(LogSpec log) {
@@ -253,10 +297,14 @@ public record LoadPlan(
       return OptionalLong.empty();
     }
     long ofLogs =
-        subjects.stream().mapToLong(log -> log.replicas() * bytesAtRates(log).sum()).sum();
+        recordSizes().stream()
+            .map(this::withRecordBytes)
+            .flatMapToLong(sized ->
+                subjects.stream().mapToLong(log -> log.replicas() * sized.bytesAtRates(log).sum()))
+            .sum();
     long inEachPlace =
         scenario.occupiedBytes()
-            + (long) subjects.size()
+            + (long) rows()
                 * SeparateDisk.MIN_BLOCKS
                 * ratesPerSecond.stream()
                     .mapToLong(rate -> scenario.backgroundBytes(windowNs(rate)))
@@ -295,12 +343,19 @@ public record LoadPlan(
     tree.put("durationNs", windowNs);
     warmUp.putInto(tree, "warmUp");
     tree.put("recordBytes", recordBytes);
+    if (!smallerRecordBytes.isEmpty()) {
+      tree.put("smallerRecordBytes", smallerRecordBytes);
+    }
     tree.putAll(parameters());
     if (threads != ThreadKind.CALLBACKS) {
       tree.put("threads", threads.label());
     }
     tree.put("outstanding", bound);
     tree.put("overrides", overrides);
+    Map<String, Object> varied = LoadSubjects.varied(subjects, overrides);
+    if (!varied.isEmpty()) {
+      tree.put(LoadNames.VARIED, varied);
+    }
     tree.put("disturbedAbovePercent", Disturbance.MAX_PERCENT);
     return tree;
   }

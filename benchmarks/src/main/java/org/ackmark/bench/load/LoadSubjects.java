@@ -1,10 +1,14 @@
 package org.ackmark.bench.load;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.Change;
+import org.ackmark.bench.profile.KnobTexts;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.replicas.ReplicaHosts;
@@ -72,6 +76,28 @@ public final class LoadSubjects {
     }
     foreignLogs.forEach(name -> subjects.add(Logs.required(name)));
     return subjects;
+  }
+
+  /** Returns the variant and the settings behind the label of each log that a list has made. */
+  static Map<String, Object> varied(List<LogSpec> logs, List<String> overrides) {
+    List<String> listed =
+        Change.parse(overrides).stream()
+            .filter(it -> it.texts().size() > 1)
+            .map(Change::key)
+            .toList();
+    Map<String, Object> varied = new LinkedHashMap<>();
+    for (LogSpec log : logs) {
+      Map<String, String> texts = log.options().map(KnobTexts::of).orElse(Map.of());
+      Map<String, String> settings = new LinkedHashMap<>();
+      listed.stream()
+          .filter(texts::containsKey)
+          .forEach(key -> settings.put(key.substring(key.indexOf('.') + 1), texts.get(key)));
+      if (!settings.isEmpty()) {
+        String variant = log.options().orElseThrow().variant().label();
+        varied.put(log.name(), new TreeMap<>(Map.of("variant", variant, "settings", settings)));
+      }
+    }
+    return varied;
   }
 
   private static void requireLoadable(Optional<Replication> replication, Optional<Hosts> hosts) {

@@ -1,38 +1,41 @@
 package org.ackmark.bench.load;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.ackmark.bench.measure.StoreKeys;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.BackgroundComparison;
-import org.ackmark.results.answer.LoadCurve;
 import org.ackmark.results.answer.OverriddenSettings;
 import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.table.LoadTable;
+import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.tradeoff.LoadRanking;
 
 /** Renders the plan and the results of {@code ackmark load} as text. Has no side effects. */
 final class LoadText {
   private LoadText() {}
 
   static String announcement(LoadPlan plan) {
-    int rates = plan.ratesPerVariant();
+    int rates = plan.ratesPerVariant() / plan.blocks();
     boolean open = plan.ratesPerSecond().isEmpty();
     long windowNs = plan.scenario().windowNs(plan.windowNs());
     boolean longer = plan.ratesPerSecond().stream().anyMatch(it -> plan.windowNs(it) > windowNs);
-    return "open loop%s: %s, %s%s for %s%s, about %s%s"
+    return "open loop%s: %s, %s%s for %s%s, about %s%s%s"
         .formatted(
             plan.store() ? " of puts" : "",
             Quantities.count(
-                Set.copyOf(plan.subjects()).size(),
+                plan.rows(),
                 plan.replicated()
                     ? "replicated log"
-                    : plan.shards().isEmpty() ? "variant" : "configuration"),
+                    : plan.shards().isEmpty() && plan.smallerRecordBytes().isEmpty()
+                        ? "variant"
+                        : "configuration"),
             plan.searches() ? "about " : open && !plan.compares() ? "up to " : "",
             Quantities.count(rates, plan.compares() ? "load" : "rate"),
             (longer ? "at least " : "") + Quantities.exactTime(windowNs),
@@ -40,13 +43,16 @@ final class LoadText {
             Quantities.duration(plan.timeNs()),
             plan.maxBytes().isPresent()
                 ? ", at most " + Quantities.size(plan.maxBytes().getAsLong())
-                : "");
+                : "",
+            plan.blocks() == 1 ? "" : "\nthey take turns in " + plan.blocks() + " blocks");
   }
 
   static String dryRun(LoadPlan plan) {
     StringBuilder text = new StringBuilder();
-    for (LogSpec subject : plan.subjects()) {
-      text.append(subject.label()).append(": ").append(rates(plan)).append(System.lineSeparator());
+    for (int bytes : plan.recordSizes()) {
+      for (LogSpec subject : plan.subjects()) {
+        text.append(plan.name(subject, bytes) + ": " + rates(plan) + System.lineSeparator());
+      }
     }
     plan.needsInWords().ifPresent(it -> text.append(it).append(System.lineSeparator()));
     return text.append(announcement(plan)).append(System.lineSeparator()).toString();
@@ -64,36 +70,48 @@ final class LoadText {
             : "maximum throughput, then rates from 10 % to 110 % of it";
   }
 
-  static String capacity(LoadPlan plan, LogSpec subject, long perSecond) {
+  static String capacity(LoadPlan plan, String name, long perSecond) {
     return String.format(
         Locale.ROOT,
         "%s: capacity about %,d/s, in a closed loop with %,d records in flight",
-        subject.label(),
+        name,
         perSecond,
         plan.bound());
   }
 
   static String render(LoadOutcome outcome, TableStyle style) {
     Document text = new Document();
-    outcome.variants().forEach(it -> new VariantText(outcome.plan(), it, text).add());
+    outcome.objectives().forEach(it -> text.strong(it.sentence()));
+    outcome.comparison().ifPresent(text::strong);
+    boolean ranked = LoadRanking.appliesTo(outcome.names());
+    if (ranked) {
+      text.add(OpenLoadTable.document(outcome.names(), outcome.observations()));
+    }
+    for (VariantOutcome variant : outcome.variants()) {
+      VariantText own = new VariantText(outcome.plan(), outcome.name(variant), variant, text);
+      if (ranked) {
+        own.addSizes();
+      } else {
+        own.add();
+      }
+    }
     if (outcome.variants().isEmpty() && outcome.background().isEmpty()) {
       text.paragraph("No rate was tried.");
     }
     text.add(LoadTable.untried(outcome.observations()));
-    LoadCurve.comparison(LoadCurve.of(outcome.observations())).ifPresent(text::strong);
     OverriddenSettings.of(outcome.observations(), label -> label).forEach(text::warning);
     return text.add(BackgroundComparison.document(outcome.background())).space().render(style);
   }
 
-  private record VariantText(LoadPlan plan, VariantOutcome outcome, Document text) {
+  private record VariantText(LoadPlan plan, String name, VariantOutcome outcome, Document text) {
     void add() {
       LoadTable table =
           new LoadTable(outcome.trials().stream().map(RateTrial::observation).toList());
-      text.heading(outcome.subject().label() + " " + table.promise());
+      text.space().heading(name + " " + table.promise());
       if (plan.store()) {
         text.paragraph(
             "in a store of "
-                + Quantities.count(StoreKeys.ofLoad(plan.recordBytes()).count(), "key"));
+                + Quantities.count(StoreKeys.ofLoad(outcome.recordBytes()).count(), "key"));
       }
       text.add(table.figures());
       addSizes();
@@ -103,7 +121,7 @@ final class LoadText {
     }
 
     /** Shows the sizes at the highest rate that was sustained, or else at the lowest. */
-    private void addSizes() {
+    void addSizes() {
       List<RateTrial> mixed =
           outcome.trials().stream()
               .filter(trial -> trial.observation().breakdown().sizes() != null)
@@ -115,7 +133,8 @@ final class LoadText {
           .or(() -> mixed.stream().map(RateTrial::ratePerSecond).min(Long::compare))
           .ifPresent(rate -> {
             text.line("");
-            text.paragraph("response time by record size at " + Quantities.number(rate) + "/s");
+            text.paragraph(
+                name + ": response time by record size at " + Quantities.number(rate) + "/s");
             List<Observation> atRate =
                 mixed.stream()
                     .filter(trial -> trial.ratePerSecond() == rate)
@@ -130,15 +149,17 @@ final class LoadText {
         return;
       }
       text.line("");
-      for (RateTrial trial : outcome.trials()) {
+      for (RateTrial trial :
+          outcome.trials().stream()
+              .sorted(Comparator.comparingLong(it -> it.ratePerSecond()))
+              .toList()) {
         text.paragraph(
             "%s %s/s  %s"
                 .formatted(
-                    outcome.subject().label(),
+                    name,
                     Quantities.number(trial.ratePerSecond()),
                     trial.inWords(outcome.slo().get(), outcome.droppedSyncs().isPresent())));
       }
-      outcome.objective().ifPresent(answer -> text.paragraph(answer.sentence()));
     }
   }
 }

@@ -13,12 +13,17 @@ import org.ackmark.results.Observation;
  * saved measurement does not match the requested log and rate. Not thread-safe.
  */
 final class PastTrials {
-  private final LoadPlan plan;
+  private LoadPlan plan;
   private final Queue<Observation> left;
 
   PastTrials(LoadPlan plan, List<Observation> observed) {
     this.plan = plan;
     this.left = new ArrayDeque<>(observed);
+  }
+
+  /** Continues with a plan that differs only in its record size. */
+  void use(LoadPlan resized) {
+    plan = resized;
   }
 
   boolean isEmpty() {

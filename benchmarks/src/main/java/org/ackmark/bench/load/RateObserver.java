@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.ackmark.bench.input.Label;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.scenario.Scenario;
@@ -30,13 +31,14 @@ import org.ackmark.results.verdict.SyncDoubts;
  * thread-safe.
  */
 public final class RateObserver implements AutoCloseable {
-  private final LoadPlan plan;
   private final BlockProbe probe;
   private final Recording recording;
   private final ProgressLine progress;
   private final RateRunner runner;
   private final BlockRecord record;
   private final PastTrials past;
+  private LoadPlan plan; // with the record size of the next loads
+  private Function<LogSpec, String> names = LogSpec::label;
 
   /** Creates an observer that continues where an earlier attempt was stopped. */
   public RateObserver(LoadPlan plan, BlockProbe probe, Recording recording, ProgressLine progress) {
@@ -48,6 +50,14 @@ public final class RateObserver implements AutoCloseable {
     this.record = new BlockRecord(recording.results().observationLog(), recording.observed());
     this.past = new PastTrials(plan, recording.observed());
     probe.resume(recording.probed());
+  }
+
+  /** Lets the following loads have one of a plan's record sizes, and the names of its rows. */
+  void use(LoadPlan whole, int recordBytes) {
+    plan = whole.withRecordBytes(recordBytes);
+    names = log -> whole.name(log, recordBytes);
+    runner.use(plan);
+    past.use(plan);
   }
 
   public List<Observation> observations() {
@@ -84,7 +94,7 @@ public final class RateObserver implements AutoCloseable {
       return OptionalLong.empty();
     }
     long capacity = Math.max(1, Math.round(estimate.achievedPerSecond()));
-    progress.note(LoadText.capacity(plan, subject, capacity));
+    progress.note(LoadText.capacity(plan, title(subject), capacity));
     return OptionalLong.of(capacity);
   }
 
@@ -189,13 +199,17 @@ public final class RateObserver implements AutoCloseable {
   }
 
   /** Returns a log's name for a progress line, for which the label of one in zones is too long. */
-  static String title(LogSpec subject) {
+  static String title(LogSpec subject, String name) {
     return subject
         .replication()
         .flatMap(Replication::zoning)
         .map(zones ->
             "%s %s, %s".formatted(subject.name(), Label.of(subject.level()), zones.words()))
-        .orElseGet(subject::label);
+        .orElse(name);
+  }
+
+  private String title(LogSpec subject) {
+    return title(subject, names.apply(subject));
   }
 
   /** Ends the measuring JVMs. The observations can still be read. */

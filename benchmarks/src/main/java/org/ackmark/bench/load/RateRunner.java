@@ -40,13 +40,18 @@ final class RateRunner implements AutoCloseable {
 
   private final Recording recording;
   private final WarmWorkers workers;
-  private final LoadPlan plan;
+  private LoadPlan plan;
   private final Map<Path, Integer> used = new HashMap<>(); // the replicas in each directory
 
   RateRunner(LoadPlan plan, Recording recording) {
     this.plan = plan;
     this.workers = new WarmWorkers(LoadMain.class, plan.heap());
     this.recording = recording;
+  }
+
+  /** Continues with a plan that differs only in its record size. */
+  void use(LoadPlan resized) {
+    plan = resized;
   }
 
   /** The result of a load, and the log with the options that took effect. */

@@ -152,23 +152,28 @@ record VariantOutcome(
     return slo.isEmpty() || judged().passed() ? foundPerSecond : OptionalLong.empty();
   }
 
-  Optional<Objective> objective() {
+  int recordBytes() {
+    return trials.getFirst().observation().point().recordBytes();
+  }
+
+  /** Returns the answer, whose sentence calls the log by this name. */
+  Optional<Objective> objective(String name) {
     return slo.map(bounds ->
         new Objective(
             subject.label(),
             bounds.toString(),
             outcome(),
             judged().passed() ? foundPerSecond.getAsLong() : null,
-            sentence(bounds)));
+            sentence(name, bounds)));
   }
 
-  private String sentence(Slo bounds) {
+  private String sentence(String name, Slo bounds) {
     return switch (outcome()) {
       case MET ->
           String.format(
               Locale.ROOT,
               "%s meets the response time objective %s at up to %,d/s here, %s%s%s.",
-              subject.label(),
+              name,
               bounds,
               foundPerSecond.getAsLong(),
               judged().sentence(),
@@ -177,9 +182,9 @@ record VariantOutcome(
                   : "",
               lowerMiss(bounds));
       case NOT_MET ->
-          subject.label() + ": " + violation(trials).orElse("no tested rate meets " + bounds) + ".";
+          name + ": " + violation(trials).orElse("no tested rate meets " + bounds) + ".";
       case INCONCLUSIVE ->
-          subject.label() + ": inconclusive whether a rate meets " + bounds + ": " + why() + ".";
+          name + ": inconclusive whether a rate meets " + bounds + ": " + why() + ".";
     };
   }
 
@@ -219,15 +224,18 @@ record VariantOutcome(
             .filter(trial -> !trial.disturbed() && trial.observation().cost().commits() != null)
             .filter(trial -> trial.outcome(slo.orElse(null)) == Outcome.INCONCLUSIVE)
             .count();
+    boolean repeated =
+        trials.stream().map(it -> it.ratePerSecond()).distinct().count() < trials.size();
+    String ofAll = " of " + trials.size() + (repeated ? " measurements" : " rates");
     List<String> reasons = new ArrayList<>();
     if (trials.stream().anyMatch(trial -> had(trial, Interference.COMPILER))) {
       reasons.add("the JIT compiler was still active");
     }
     if (disturbed > 0) {
-      reasons.add("the machine was disturbed at " + disturbed + " of " + trials.size() + " rates");
+      reasons.add("the machine was disturbed at " + disturbed + ofAll);
     }
     if (tooFew > 0) {
-      reasons.add(tooFew + " of " + trials.size() + " rates had too few samples; increase --time");
+      reasons.add(tooFew + ofAll + " had too few samples; increase --time");
     }
     return reasons.isEmpty() ? "the load failed" : String.join(", ", reasons);
   }

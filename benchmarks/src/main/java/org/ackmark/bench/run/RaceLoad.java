@@ -1,7 +1,6 @@
 package org.ackmark.bench.run;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.load.LoadPlan;
@@ -43,12 +42,9 @@ final class RaceLoad {
       RunPlan race, ThirdPartyComparison.Peak peak, List<Integer> percents, Path results) {
     List<LogSpec> logs =
         race.profile().logs().stream().filter(log -> peak.logs().contains(log.label())).toList();
-    List<LogSpec> inTurn = new ArrayList<>();
-    for (int block = 0; block < race.profile().blocks(); block++) {
-      inTurn.addAll(block % 2 == 0 ? logs : logs.reversed());
-    }
     Limits limits = race.profile().limits();
-    return LoadPlan.on(inFolder(race.session(), results), inTurn)
+    return LoadPlan.on(inFolder(race.session(), results), logs)
+        .blocks(race.profile().blocks())
         .ratesPerSecond(
             percents.stream()
                 .map(percent -> LoadPlan.roundedRate(peak.perSecond() * percent / 100))

@@ -23,6 +23,7 @@ import org.ackmark.results.crash.Losses;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.text.Document;
+import org.ackmark.results.tradeoff.LoadNames;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Command;
@@ -177,7 +178,10 @@ public class RunCommand extends RunOptions {
         plan.session(),
         new LoadSession(plan),
         recorded -> {
-          notes().print(OpenLoadTable.document(recorded.observations()).render(terminal.style()));
+          LoadNames names = LoadNames.of(recorded.run().profile(), recorded.observations());
+          notes()
+              .print(
+                  OpenLoadTable.document(names, recorded.observations()).render(terminal.style()));
           Path results = recorded.results().path();
           boolean stopped = recorded.run().status() == RunStatus.INTERRUPTED;
           String state =

@@ -55,6 +55,7 @@ class BadInputIT {
         "load --rate 20k                  | unknown unit 'k'; valid values: /s, k/s, M/s",
         "load --rate 20.000/s             | did you mean '20/s' or '20000/s'?",
         "load --record-bytes 1,5MB        | has a comma in '1,5MB'",
+        "tune --rate 1k/s --record-bytes 128B,4KiB | takes one size here",
         "load --time 1m30s            | has several units in '1m30s'",
         "load --record-bytes 4k           | did you mean '4KiB' or '4000B'?",
         "load --slo p999<2ms              | did you mean 'p99.9'?",

@@ -88,6 +88,24 @@ class LoadCommandIT {
         1_000_000_000L, dryRun("--processes", "3", "--warm-up", "1s").get("warmUpNs").longValue());
   }
 
+  @Test
+  void shouldTakeSeveralBlocksOnlyToCompareAtGivenRates() throws IOException {
+    assertEquals(4, dryRun("--rate", "1k/s", "--variant", "group,sync").get("blocks").intValue());
+    assertEquals(
+        4, dryRun("--rate", "1k/s", "--record-bytes", "4KiB,128B").get("blocks").intValue());
+    assertEquals(1, dryRun("--rate", "1k/s").get("blocks").intValue());
+    assertEquals(1, dryRun("--variant", "group,sync").get("blocks").intValue());
+  }
+
+  @Test
+  void shouldNameRowsByTheirQuorumAndSettings() {
+    String out =
+        Invocation.of("load", "--dry-run", "--quorum", "none,3", "-p", "group.maxDelay=0s,1ms")
+            .out();
+    assertTrue(out.contains("group alone (maxDelay 0):"), out);
+    assertTrue(out.contains("group 2 of 3 (maxDelay 1 ms):"), out);
+  }
+
   private static JsonNode dryRun(String... words) throws IOException {
     List<String> all = new ArrayList<>(List.of("load", "--dry-run", "--json"));
     all.addAll(List.of(words));

@@ -106,9 +106,9 @@ class LoadSessionIT {
       assertTrue(table.contains("WRITTEN") && table.contains("SYNCED"), table);
       assertTrue(table.contains("ratePerSecond " + RATE), table);
       String text = LoadText.render(outcome, TableStyle.plain().ascii());
-      assertTrue(text.contains("group log-3-2-2-synced survives power loss"), text);
+      assertTrue(text.contains("group 2 of 3 synced: survives power loss"), text);
       assertTrue(
-          text.contains("group log-3-2-2-written meets the response time objective max<1h"), text);
+          text.contains("group 2 of 3 written meets the response time objective max<1h"), text);
     }
   }
 
@@ -201,6 +201,31 @@ class LoadSessionIT {
     }
   }
 
+  @Test
+  void shouldAlternateTheRowsAndResumeWithinABlock() throws Exception {
+    try (DiskFolder folder = new DiskFolder()) {
+      Path data = Files.createDirectory(folder.path().resolve("data"));
+      Path out = folder.path().resolve("out");
+      LoadPlan plan =
+          plan(data, out, List.of("buffered"), List.of(RATE), null)
+              .withSmallerRecordBytes(List.of(100))
+              .withWindowNs(200 * MS)
+              .withBlocks(2);
+      List<Observation> kept = run(plan).observations().subList(0, 3);
+      RunDirectory results = RunDirectory.reopen(out, Redactor.none());
+      results.write(results.run().ended(RunStatus.INTERRUPTED, "stopped", Instant.now()));
+      Path file = out.resolve(RunDirectory.OBSERVATIONS);
+      Files.write(file, Files.readAllLines(file).subList(0, 3));
+
+      List<Observation> all = run(resumed(plan, data, out)).observations();
+      assertEquals(
+          List.of(100, 1000, 1000, 100), all.stream().map(it -> it.point().recordBytes()).toList());
+      assertEquals(kept.getLast().startedAt(), all.get(2).startedAt());
+      assertTrue(all.getLast().cost().bytesPerCommit() < 1000, all.getLast()::toString);
+      assertTrue(all.get(2).cost().bytesPerCommit() > 500, all.get(2)::toString);
+    }
+  }
+
   private static List<Long> rates(LoadOutcome outcome) {
     return outcome.variants().getFirst().trials().stream().map(RateTrial::ratePerSecond).toList();
   }
@@ -223,7 +248,9 @@ class LoadSessionIT {
         plan.seed(),
         /* cleansAll= */ true,
         Scenario.PLAIN,
-        /* store= */ false);
+        /* store= */ false,
+        plan.blocks(),
+        plan.smallerRecordBytes());
   }
 
   @Test
@@ -277,7 +304,9 @@ class LoadSessionIT {
         1,
         /* cleansAll= */ true,
         Scenario.PLAIN,
-        /* store= */ false);
+        /* store= */ false,
+        /* blocks= */ 1,
+        List.of());
   }
 
   private static LoadOutcome run(

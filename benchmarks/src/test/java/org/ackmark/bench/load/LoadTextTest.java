@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.Samples;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.WarmUp;
@@ -85,7 +86,9 @@ class LoadTextTest {
         1,
         /* cleansAll= */ true,
         Scenario.PLAIN,
-        /* store= */ false);
+        /* store= */ false,
+        /* blocks= */ 1,
+        List.of());
   }
 
   private RateTrial trial(long rate, long acknowledged, Latency response, List<Double> perSecond) {
@@ -211,6 +214,33 @@ class LoadTextTest {
   }
 
   @Test
+  void shouldAnswerFirstAndListTheRatesInAscendingOrder() {
+    String text =
+        render(
+            OptionalLong.of(20_000),
+            trial(40_000, 150_000, RESPONSE, List.of()),
+            trial(20_000, 100_000, RESPONSE, List.of()));
+    assertTrue(text.startsWith("group meets the response time objective"), text);
+    assertTrue(text.indexOf(" 20,000 ") < text.indexOf(" 40,000 "), text);
+    assertTrue(text.indexOf("group 20,000/s") < text.indexOf("group 40,000/s"), text);
+  }
+
+  @Test
+  void shouldNotAdviseAgainstADelayThatMeetsTheObjective() {
+    Latency response = new Latency(2_000_000L, 3_000_000L, 4_000_000L, 5_000_000L, null);
+    LoadEvidence queued =
+        new LoadEvidence(
+            Samples.stalled(5_000_000_000L, 0, 0, 0, 0.5),
+            new WatchedDisk.Calls(500, 1_000_000L, 2_000L, 3_000),
+            Map.of(Slo.Statistic.P99, Samples.slow(3_000_000, Map.of("QUEUE", 100L))));
+    LogUse log = new LogUse(100, 1000, 0.1, 2_000L, 3_000L, 2_000L, true, false, true, 1);
+    assertNull(queued.ofResponse(log, response, Optional.of(Slo.parse("p99<10ms"))).advice());
+    assertEquals(
+        "Lower the request rate or the group commit delay.",
+        queued.ofResponse(log, response, Optional.of(Slo.parse("p99<1ms"))).advice());
+  }
+
+  @Test
   void shouldNameEachLimitOnceWithItsRates() {
     Latency slow = new Latency(612_000L, 14_000_000L, 15_000_000L, 16_000_000L, null);
     RateTrial missed = trial(40_000, 150_000, slow, List.of());
@@ -300,7 +330,7 @@ class LoadTextTest {
 
   @Test
   void shouldFitAScreen() {
-    String text = render(OptionalLong.empty(), trial(20_000, 100_000, RESPONSE, List.of()));
+    String text = render(OptionalLong.of(20_000), trial(20_000, 100_000, RESPONSE, List.of()));
     assertFalse(
         Arrays.stream(text.split("\n")).limit(6).anyMatch(line -> line.length() > 100), text);
   }

@@ -87,6 +87,8 @@ class PastTrialsTest {
         1,
         /* cleansAll= */ true,
         Scenario.PLAIN,
-        /* store= */ false);
+        /* store= */ false,
+        /* blocks= */ 1,
+        List.of());
   }
 }

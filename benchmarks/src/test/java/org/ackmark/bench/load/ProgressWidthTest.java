@@ -40,7 +40,7 @@ class ProgressWidthTest {
             .on(Optional.of(terms.replication(Level.SYNCED)));
     assertEquals(
         List.of("[1] group-direct synced, leader in a, b down 2,000/s | " + FOUND),
-        lines(RateObserver.title(log) + " 2,000/s"));
+        lines(RateObserver.title(log, log.label()) + " 2,000/s"));
   }
 
   @Test

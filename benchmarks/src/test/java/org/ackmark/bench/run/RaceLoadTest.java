@@ -38,18 +38,17 @@ class RaceLoadTest {
 
   @Test
   void shouldLoadEachLogInEachBlockAtItsShareOfThePeak() {
+    assertEquals(2, load().blocks());
     assertEquals(List.of(20_000L, 100_000L), load().ratesPerSecond());
     assertEquals(
-        List.of("group", "group-growing", "group-growing", "group"),
-        load().subjects().stream().map(LogSpec::label).toList());
+        List.of("group", "group-growing"), load().subjects().stream().map(LogSpec::label).toList());
   }
 
   @Test
   void shouldNotCleanALogThatGrowsInTheRace() {
     LoadPlan load = load();
 
-    assertEquals(
-        List.of(false, true, true, false), load.subjects().stream().map(load::grows).toList());
+    assertEquals(List.of(false, true), load.subjects().stream().map(load::grows).toList());
   }
 
   @Test

@@ -81,7 +81,8 @@ class StuckLogIT {
     assertEquals(5, ended.code(), ended::toString);
     List<Observation> all = RunDirectory.open(out).observations().all();
     List<Observation> failed = all.stream().filter(o -> o.status() == Status.FAILED).toList();
-    assertEquals(all.size(), 2 * failed.size(), ended::toString);
+    // The other log of a load goes on for four blocks, but the stuck one is not tried again.
+    assertEquals(all.size(), (command[0].equals("load") ? 5 : 2) * failed.size(), ended::toString);
     for (Observation each : failed) {
       String reason = each.reason();
       assertEquals("stuck-in-" + step, each.point().variant());

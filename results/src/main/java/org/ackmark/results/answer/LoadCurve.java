@@ -8,12 +8,13 @@ import java.util.Set;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
-import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.tradeoff.LoadNames;
+import org.ackmark.results.tradeoff.LoadRanking;
 import org.ackmark.results.verdict.CountedSyncs;
 
 /**
@@ -25,23 +26,17 @@ public record LoadCurve(String name, List<Summary> steps) {
   private static final int MAX_NAMED = 4;
 
   /** Returns the curves of a load, the safest first. A log that skipped syncs has none. */
-  public static List<LoadCurve> of(List<Observation> observations) {
-    Set<String> broken = CountedSyncs.violations(observations).keySet();
-    List<Observation> offered =
-        observations.stream()
-            .filter(
-                it -> it.point().offeredPerSecond() > 0 && !broken.contains(it.point().variant()))
-            .toList();
+  public static List<LoadCurve> of(LoadNames names, List<Observation> observations) {
+    List<Observation> offered = offered(observations);
     if (offered.stream().anyMatch(it -> BackgroundPlace.of(it.point()) != BackgroundPlace.ALONE)) {
       return List.of(); // such a run asks another question
     }
     List<LoadCurve> curves = new ArrayList<>();
-    List<Point> points = offered.stream().map(Observation::point).toList();
-    Groups.by(Summary.of(offered), it -> it.point().variantAmong(points))
-        .forEach((name, steps) ->
+    Groups.by(Summary.of(offered), it -> LoadNames.withoutRate(it.point()))
+        .forEach((row, steps) ->
             curves.add(
                 new LoadCurve(
-                    name,
+                    names.of(row),
                     steps.stream()
                         .sorted(Comparator.comparingDouble(it -> it.point().offeredPerSecond()))
                         .toList())));
@@ -51,8 +46,28 @@ public record LoadCurve(String name, List<Summary> steps) {
     return curves;
   }
 
-  /** Returns one sentence on the highest rate and the p99 of each; empty for fewer than two. */
-  public static Optional<String> comparison(List<LoadCurve> curves) {
+  private static List<Observation> offered(List<Observation> observations) {
+    Set<String> broken = CountedSyncs.violations(observations).keySet();
+    return observations.stream()
+        .filter(it -> it.point().offeredPerSecond() > 0 && !broken.contains(it.point().variant()))
+        .toList();
+  }
+
+  /**
+   * Returns one sentence that compares the logs; empty for fewer than two. At given rates, it ranks
+   * them under the heaviest load that one sustains. Otherwise it has the highest rate of each.
+   */
+  public static Optional<String> comparison(LoadNames names, List<Observation> observations) {
+    List<LoadCurve> curves = of(names, observations);
+    if (curves.size() > 1 && LoadRanking.appliesTo(names)) {
+      List<LoadRanking> all = LoadRanking.of(names, offered(observations));
+      return Optional.of(
+          all.reversed().stream()
+              .filter(it -> it.rows().getFirst().sustained())
+              .findFirst()
+              .orElse(all.getFirst())
+              .sentence());
+    }
     return curves.size() < 2
         ? Optional.empty()
         : Optional.of(

@@ -24,6 +24,7 @@ import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.table.WorkingVariants;
 import org.ackmark.results.text.Document;
+import org.ackmark.results.tradeoff.LoadNames;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.PooledTails;
 import org.ackmark.results.tradeoff.Tradeoffs;
@@ -94,9 +95,6 @@ public record RunSections(
   private Document findings() {
     Document text = new Document(4);
     sweep().ifPresent(it -> it.sentences().forEach(text::strong));
-    LoadCurve.comparison(LoadCurve.of(observations))
-        .filter(_ -> run.command().indexOf("run") != 0)
-        .ifPresent(text::strong);
     overridden().forEach(text::warning);
     return text.isEmpty() ? text : text.space();
   }
@@ -129,9 +127,10 @@ public record RunSections(
 
   private Document tables(boolean verbose) {
     if (isOffered()) { // the command run offers a load only after a race
+      LoadNames names = LoadNames.of(run.profile(), observations);
       return run.command().indexOf("run") == 0
-          ? OpenLoadTable.document(observations)
-          : LoadTable.of(run, observations);
+          ? OpenLoadTable.document(names, observations)
+          : LoadTable.of(run, observations, LoadCurve.comparison(names, observations));
     }
     return verbose || !isRace()
         ? new ResultTable(tradeoffs, sweep(), !verbose).document()

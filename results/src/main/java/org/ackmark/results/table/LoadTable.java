@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.results.BackgroundPlace;
@@ -22,36 +23,47 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.HostBottleneck;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
+import org.ackmark.results.tradeoff.LoadNames;
+import org.ackmark.results.tradeoff.LoadRanking;
 import org.ackmark.results.verdict.CountedSyncs;
 
 /** The response times of one log at each offered rate, with their remarks and bottlenecks. */
 public record LoadTable(List<Observation> trials) {
-  /** Returns the tables of all logs of a load. Comparisons with background I/O are left out. */
-  public static Document of(Run run, List<Observation> observations) {
+  public LoadTable {
+    trials = trials.stream().sorted(Comparator.comparingLong(LoadTable::rate)).toList();
+  }
+
+  /** Returns the answer and the tables of a load. Comparisons with background I/O are left out. */
+  public static Document of(Run run, List<Observation> observations, Optional<String> comparison) {
     String place = run.profile().path(BackgroundPlace.PLACE).asText(BackgroundPlace.ALONE.label());
     List<Observation> trials =
         observations.stream()
             .filter(it -> rate(it) > 0 && BackgroundPlace.of(it.point()).label().equals(place))
             .toList();
     Document text = new Document();
-    List<Point> points = trials.stream().map(Observation::point).toList();
-    Groups.by(trials, it -> it.point().variantAmong(points))
-        .forEach((name, all) -> {
-          LoadTable table = new LoadTable(all);
-          text.space()
-              .heading(name + " " + table.promise())
-              .add(table.figures())
-              .add(table.remarks())
-              .add(table.bottlenecks());
-        });
+    LoadNames names = LoadNames.of(run.profile(), observations);
+    Stream.ofNullable(run.objectives())
+        .flatMap(List::stream)
+        .forEach(it -> text.strong(it.sentence()));
+    comparison.ifPresent(text::strong);
+    if (LoadRanking.appliesTo(names)) {
+      text.add(OpenLoadTable.document(names, trials));
+    } else {
+      for (List<Observation> all :
+          Groups.by(trials, it -> LoadNames.withoutRate(it.point())).values()) {
+        LoadTable table = new LoadTable(all);
+        text.space()
+            .heading(names.of(all.getFirst().point()) + " " + table.promise())
+            .add(table.figures())
+            .add(table.remarks())
+            .add(table.bottlenecks());
+      }
+    }
     text.apart(untried(observations)).space();
     if (CountedSyncs.violations(trials).isEmpty()) { // else a heading says it
       CountedSyncs.violations(observations)
           .forEach((log, why) -> text.warning(log + " is BROKEN: " + why));
     }
-    Stream.ofNullable(run.objectives())
-        .flatMap(List::stream)
-        .forEach(it -> text.strong(it.sentence()));
     return text;
   }
 
@@ -97,9 +109,11 @@ public record LoadTable(List<Observation> trials) {
     return trials.stream().anyMatch(it -> metric.of(it).isPresent());
   }
 
-  /** Returns the workload, a row for each rate, and the hosts at the highest. */
-  public Document figures() {
+  /** Describes the records and their arrivals. */
+  Document workload() {
     Point point = trials.getFirst().point();
+    boolean oneSize =
+        trials.stream().allMatch(it -> it.point().recordBytes() == point.recordBytes());
     Parameters params = point.params();
     Document text =
         new Document()
@@ -108,7 +122,7 @@ public record LoadTable(List<Observation> trials) {
                     .formatted(
                         params.value("operation").isPresent() ? "puts" : "records",
                         params.value(Breakdown.SIZES).isPresent() ? "on average " : "",
-                        Quantities.size(point.recordBytes()),
+                        oneSize ? Quantities.size(point.recordBytes()) : "several sizes",
                         params.value("arrival").orElse("unknown"),
                         Quantities.number(point.writers()),
                         point.threadKind() == ThreadKind.CALLBACKS
@@ -119,6 +133,13 @@ public record LoadTable(List<Observation> trials) {
         .value(BackgroundPlace.IO)
         .ifPresent(io ->
             text.paragraph("background: " + io + " (" + BackgroundPlace.of(point).words() + ")"));
+    return text;
+  }
+
+  /** Returns the workload, a row for each rate, and the hosts at the highest. */
+  public Document figures() {
+    Point point = trials.getFirst().point();
+    Document text = workload();
     text.table(
         Columns.of(trials)
             .marked(it -> it.status().sign())
@@ -134,11 +155,19 @@ public record LoadTable(List<Observation> trials) {
                 point.shards() > 1
                     ? new String[] {"service p99", "max", "p99.9"}
                     : new String[] {"syncs/commit", "service p99", "max", "p99.9"}));
+    return text.add(hosts(""));
+  }
+
+  /**
+   * Returns the table of hosts at the highest rate, whose title has {@code log} before the rate.
+   */
+  Document hosts(String log) {
+    Document text = new Document();
     trials.stream()
         .filter(it -> it.hosts() != null)
         .max(Comparator.comparingLong(LoadTable::rate))
         .ifPresent(at -> {
-          text.add(HostTable.document(perSecond(at), at.hosts(), at.limit()));
+          text.add(HostTable.document(log + perSecond(at), at.hosts(), at.limit()));
           HostBottleneck.slowestOf(at.point(), at.hosts()).ifPresent(text::paragraph);
         });
     return text;
@@ -152,19 +181,29 @@ public record LoadTable(List<Observation> trials) {
     return Quantities.number(rate(trial)) + "/s";
   }
 
-  /** Returns the notes on the rows, each after the mark of the row that it explains. */
-  public Document remarks() {
-    Document text = new Document().space();
-    if (Replication.of(trials.getFirst().point()).isPresent()) {
+  /** Returns the notes on replicas and shards. */
+  Document setup() {
+    Document text = new Document();
+    List<Point> replicated =
+        trials.stream()
+            .map(Observation::point)
+            .filter(it -> Replication.of(it).isPresent())
+            .toList();
+    if (!replicated.isEmpty()) {
       text.beside(
           "  ", "syncs are counted on all replicas; slow commits are explained only on the leader");
     }
-    if (Replication.of(trials.getFirst().point()).isPresent()
-        && trials.getFirst().point().params().value(Replication.PLACEMENT).isEmpty()) {
+    if (replicated.stream().anyMatch(it -> it.params().value(Replication.PLACEMENT).isEmpty())) {
       text.beside(
           "  ", "the replicas share one JVM and disk, without TCP; see --processes and --ssh");
     }
     ShardNotes.of(trials).forEach(note -> text.beside("  ", note));
+    return text;
+  }
+
+  /** Returns the notes on the rows, each after the mark of the row that it explains. */
+  public Document remarks() {
+    Document text = new Document().space().add(setup());
     for (Observation trial : trials) {
       oddities(trial).forEach(oddity -> text.beside("  ", perSecond(trial) + ": " + oddity));
     }
@@ -222,11 +261,7 @@ public record LoadTable(List<Observation> trials) {
   /** Explains the highest rate with each cause, and names the other rates that have it. */
   public Document bottlenecks() {
     Document text = new Document();
-    List<Observation> limited =
-        trials.stream()
-            .filter(it -> it.limit() != null)
-            .sorted(Comparator.comparingLong(LoadTable::rate))
-            .toList();
+    List<Observation> limited = trials.stream().filter(it -> it.limit() != null).toList();
     for (List<Observation> alike : Groups.by(limited, it -> it.limit().cause()).values()) {
       List<String> others =
           alike.reversed().stream()

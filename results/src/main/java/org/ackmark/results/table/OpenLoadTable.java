@@ -1,77 +1,158 @@
 package org.ackmark.results.table;
 
-import java.util.Comparator;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.Function;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
+import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.tradeoff.LoadNames;
+import org.ackmark.results.tradeoff.LoadRanking;
 
-/** Renders the response times of several logs under the same open-loop load, lowest p99 first. */
+/** Renders the response times of several logs under the same open-loop loads, in one table. */
 public final class OpenLoadTable {
-  private static final String P50 = Metric.RESPONSE_P50_NS.label();
-  private static final String P99 = Metric.RESPONSE_P99_NS.label();
+  private static final int MAX_NAMED = 3;
 
   private OpenLoadTable() {}
 
-  private record Row(Summary summary, List<Observation> all) {
-    double p99Ns() {
-      return summary.metrics().getOrDefault(P99, Double.MAX_VALUE);
+  private record Line(LoadRanking ranking, LoadRanking.Row row) {
+    String name() {
+      return ranking.names().of(row.point());
     }
 
-    String time(String metric) {
-      return Quantities.time(summary.metrics().get(metric));
+    String time(Metric metric) {
+      return Quantities.time(row.summary().metrics().get(metric.label()));
     }
 
     String p99Range() {
-      List<Double> values =
-          all.stream().map(o -> o.metrics().get(P99)).filter(Objects::nonNull).sorted().toList();
-      return values.isEmpty()
-          ? Quantities.NONE
-          : Quantities.time(values.getFirst()) + " to " + Quantities.time(values.getLast());
+      Collection<Double> ns = row.p99NsByBlock().values();
+      if (ns.size() < 2) {
+        return "-";
+      }
+      String low = Quantities.time(Collections.min(ns));
+      String high = Quantities.time(Collections.max(ns));
+      return low.replace(high.substring(high.indexOf(' ')), "") + "-" + high;
     }
 
-    String kept() {
-      long kept =
-          all.stream()
-              .filter(o -> o.status() == Status.OK || o.status() == Status.DISTURBED)
-              .count();
-      return kept + " of " + all.size();
+    String ratio() {
+      return row.equals(ranking.rows().getFirst()) && row.sustained()
+          ? "1×"
+          : ranking.ratio(row).map(PairedRatio::words).orElse("-");
+    }
+
+    String longest() {
+      return Quantities.time(
+          row.blocks().stream()
+              .flatMap(it -> Metric.RESPONSE_MAX_NS.of(it).stream().boxed())
+              .max(Double::compare)
+              .orElse(null));
+    }
+
+    /** Returns the reason for its mark, and how many blocks have that mark. */
+    String why() {
+      List<Observation> marked =
+          row.blocks().stream().filter(it -> it.status() == row.summary().mark()).toList();
+      return "%s at %s, in %s of %s: %s"
+          .formatted(
+              name(),
+              ranking.rate(),
+              marked.size(),
+              Quantities.count(row.blocks().size(), "block"),
+              marked.getFirst().why());
     }
   }
 
-  /** Returns a table for each rate; empty if there are no observations. */
-  public static Document document(List<Observation> observations) {
-    Document text = new Document();
-    Groups.by(observations, LoadTable::rate)
-        .forEach((rate, all) ->
-            text.space()
-                .heading(
-                    "Response times under an open-loop load of "
-                        + Quantities.number(rate)
-                        + " commits/s")
-                .table(columns(all)));
-    return text;
-  }
-
-  private static Columns<Row> columns(List<Observation> observations) {
-    List<Row> rows =
-        Groups.by(observations, Observation::point).values().stream()
-            .map(all -> new Row(Summary.of(all).getFirst(), all))
-            .sorted(Comparator.comparingDouble(Row::p99Ns))
+  /** Returns the table and its notes; empty if no rate was measured. */
+  public static Document document(LoadNames names, List<Observation> observations) {
+    List<Line> lines =
+        LoadRanking.of(names, observations).stream()
+            .flatMap(ranking -> ranking.rows().stream().map(row -> new Line(ranking, row)))
             .toList();
-    return Columns.of(rows)
-        .text("log", row -> row.summary.point().variant())
-        .number("p50", row -> row.time(P50))
-        .number("p99", row -> row.time(P99))
-        .number("p99 of", "the blocks", Row::p99Range)
-        .number("CPU/", "commit", row -> Quantities.time(row.summary.cost().cpuNsPerCommit()))
-        .number("rate", "kept", Row::kept)
-        .leastNeeded("p50");
+    if (lines.isEmpty()) {
+      return new Document();
+    }
+    LoadTable all = new LoadTable(blocks(lines));
+    int blocks = lines.stream().mapToInt(it -> it.row.blocks().size()).max().orElseThrow();
+    Document text =
+        new Document()
+            .space()
+            .heading("Response times under an open-loop load, " + Quantities.count(blocks, "block"))
+            .add(all.workload())
+            .table(columns(names, lines))
+            .faint("ratio: p99 relative to the first row of its group, compared block by block.")
+            .space();
+    Collection<List<Line>> logs =
+        Groups.by(lines, it -> LoadNames.withoutRate(it.row.point())).values();
+    var promises = Groups.by(logs, it -> new LoadTable(blocks(it)).promise(), List::getFirst);
+    promises.forEach((promise, own) ->
+        text.beside("  ", (promises.size() == 1 ? "each log" : named(own) + ":") + " " + promise));
+    text.add(all.setup());
+    Groups.by(lines, it -> it.row.summary().mark())
+        .forEach((mark, own) -> {
+          if (mark == Status.FAILED) { // each has its own reason, which may name a file
+            own.forEach(it -> text.beside(mark.sign() + " ", it.why()));
+          } else if (mark != Status.OK) {
+            text.beside(
+                mark.sign() + " ", (own.size() > 1 ? "for example, " : "") + own.getFirst().why());
+          }
+        });
+    List<Line> highest = Groups.by(lines, it -> it.ranking.rate()).lastEntry().getValue();
+    highest.forEach(it -> text.add(new LoadTable(it.row.blocks()).hosts(it.name() + " at ")));
+    return text.add(bottlenecks(highest));
+  }
+
+  private static List<Observation> blocks(List<Line> lines) {
+    return lines.stream().flatMap(it -> it.row.blocks().stream()).toList();
+  }
+
+  private static String named(List<Line> lines) {
+    return Phrases.first(MAX_NAMED, ", ", lines.stream().map(Line::name).toList());
+  }
+
+  private static Columns<Line> columns(LoadNames names, List<Line> lines) {
+    Columns<Line> columns =
+        Columns.of(lines)
+            .marked(it -> it.row.summary().mark().sign())
+            .grouped(it -> it.ranking, it -> "at " + it.ranking.rate())
+            .text("log", it -> names.log(it.row.point()));
+    lines.stream()
+        .flatMap(it -> names.settings(it.row.point()).keySet().stream())
+        .distinct()
+        .forEach(
+            key -> columns.text(key, it -> names.settings(it.row.point()).getOrDefault(key, "-")));
+    return columns
+        .number("p50", it -> it.time(Metric.RESPONSE_P50_NS))
+        .number("p99", it -> it.time(Metric.RESPONSE_P99_NS))
+        .number("p99 of", "the blocks", Line::p99Range)
+        .number("ratio", "(95% CI)", Line::ratio)
+        .number("p99.9", it -> it.time(Metric.RESPONSE_P999_NS))
+        .number("max", Line::longest)
+        .number(
+            "syncs/", "commit", it -> Quantities.ratio(it.row.summary().cost().syncsPerCommit()))
+        .number("CPU/", "commit", it -> Quantities.time(it.row.summary().cost().cpuNsPerCommit()))
+        .leastNeeded("CPU/commit", "syncs/commit", "p99.9", "max", "p99 of the blocks", "p50");
+  }
+
+  private static Document bottlenecks(List<Line> lines) {
+    Function<Line, Limit> limit = it -> it.row.summary().limit();
+    List<Line> limited =
+        lines.stream()
+            .filter(it -> limit.apply(it) != null && limit.apply(it).cause() != Limit.Cause.NONE)
+            .toList();
+    Document text = new Document();
+    Groups.by(limited, limit.andThen(it -> Phrases.joined(" ", it.words() + ".", it.advice())))
+        .forEach((cause, own) ->
+            text.paragraph(
+                "Bottleneck of %s at %s: %s"
+                    .formatted(named(own), own.getFirst().ranking.rate(), cause)));
+    return text;
   }
 }

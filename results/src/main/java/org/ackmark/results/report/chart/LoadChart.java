@@ -21,6 +21,7 @@ import org.ackmark.results.report.view.Words;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.tradeoff.LoadNames;
 
 /** Draws response time against the offered rate, and marks the rates that were not sustained. */
 final class LoadChart extends Chart<LoadChart.Sweep> {
@@ -45,7 +46,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
           new Line("p50", Metric.RESPONSE_P50_NS.label(), " dashed"));
 
   /** The points of one variant, by rising rate. */
-  record Sweep(String title, List<PointResult> steps) {
+  record Sweep(String title, String log, List<PointResult> steps) {
     String name() {
       return steps.getFirst().name();
     }
@@ -111,9 +112,14 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
             .filter(point -> point.summary().measured())
             .sorted(Comparator.comparingDouble(PointResult::offeredPerSecond))
             .toList();
+    LoadNames names =
+        new LoadNames(run.run().profile(), offered.stream().map(PointResult::point).toList());
     var groups = Groups.by(offered, LoadChart::key);
     return groups.values().stream()
-        .map(steps -> new Sweep(title(steps.getFirst(), groups.size() > 1), steps))
+        .map(steps -> {
+          String log = names.of(steps.getFirst().point());
+          return new Sweep(title(log, steps.getFirst(), groups.size() > 1), log, steps);
+        })
         .filter(sweep -> sweep.steps.stream().anyMatch(step -> P99.ns(step) != null))
         .sorted(
             Comparator.comparing(Sweep::guarantee, Comparator.reverseOrder())
@@ -131,12 +137,10 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
         p.params().without(List.of(PointResult.OFFERED_RATE)));
   }
 
-  private static String title(PointResult measured, boolean amongOthers) {
+  private static String title(String log, PointResult measured, boolean amongOthers) {
     String arrival = measured.point().params().value("arrival").orElse("").toString();
     String records = "records of " + Quantities.size(measured.point().recordBytes());
-    return amongOthers
-        ? measured.name() + " · " + Phrases.joined(", ", arrival, records)
-        : measured.name();
+    return amongOthers ? log + " · " + Phrases.joined(", ", arrival, records) : log;
   }
 
   @Override
@@ -148,7 +152,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
                 Comparator.comparingDouble(
                     s -> s.highestHeld().map(PointResult::offeredPerSecond).orElse(0.0)))
             .orElseThrow();
-    return best.name() + " " + best.fate();
+    return best.log + " " + best.fate();
   }
 
   @Override

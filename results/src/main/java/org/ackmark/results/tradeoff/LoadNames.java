@@ -1,0 +1,61 @@
+package org.ackmark.results.tradeoff;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.text.Phrases;
+
+/**
+ * Names the rows of an open-loop load like those of a closed loop: by log, quorum, and the settings
+ * in which they differ. Immutable.
+ *
+ * @param profile the stored plan; without {@link #VARIED}, a log keeps its label
+ */
+public record LoadNames(JsonNode profile, List<Point> points) {
+  /** The field of a plan with the variant and the varied settings behind each label. */
+  public static final String VARIED = "varied";
+
+  public static LoadNames of(JsonNode profile, List<Observation> observations) {
+    return new LoadNames(
+        profile, observations.stream().map(Observation::point).distinct().toList());
+  }
+
+  /** Returns a name such as {@code group 2 of 3 (maxDelay 1 ms, record 4 KiB)}. */
+  public String of(Point point) {
+    List<String> settings =
+        settings(point).entrySet().stream().map(it -> it.getKey() + " " + it.getValue()).toList();
+    return log(point) + (settings.isEmpty() ? "" : " (" + String.join(", ", settings) + ")");
+  }
+
+  /** Returns the name without the settings. */
+  public String log(Point point) {
+    String label = point.variant();
+    return Phrases.joined(
+        " ",
+        profile.path(VARIED).path(label).path("variant").asText(label)
+            + new RowNames(points).of(point).substring(label.length()),
+        point.shards() == 1 ? "" : "on " + point.shards() + " shards");
+  }
+
+  /** Returns the values of the varied settings, and the record size if there are several. */
+  public Map<String, String> settings(Point point) {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (var it : profile.path(VARIED).path(point.variant()).path("settings").properties()) {
+      String spaced = it.getValue().asText().replaceFirst("(?<=\\d)(?=\\p{L})", " ");
+      values.put(it.getKey(), spaced.replaceFirst("^0 .*", "0").replace(" us", " µs"));
+    }
+    if (points.stream().anyMatch(it -> it.recordBytes() != point.recordBytes())) {
+      values.put("record", Quantities.size(point.recordBytes()));
+    }
+    return values;
+  }
+
+  /** Returns what the points of one row have in common at all rates. */
+  public static Point withoutRate(Point point) {
+    return point.with(point.params().without(List.of("ratePerSecond")));
+  }
+}

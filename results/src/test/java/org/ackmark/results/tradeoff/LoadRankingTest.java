@@ -1,0 +1,135 @@
+package org.ackmark.results.tradeoff;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
+import org.ackmark.results.ObservationBuilder;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Point;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.results.answer.LoadCurve;
+import org.ackmark.results.table.OpenLoadTable;
+import org.ackmark.results.text.TableStyle;
+import org.junit.jupiter.api.Test;
+
+class LoadRankingTest {
+  private static final Map<String, Object> PLAN =
+      Map.of(
+          "ratesPerSecond",
+          List.of(5000),
+          LoadNames.VARIED,
+          Map.of("group-1ms", Map.of("variant", "group", "settings", Map.of("maxDelay", "1ms"))));
+
+  private final List<Observation> all = new ArrayList<>();
+  private int recordBytes = 1024;
+  private long rate = 5000;
+  private Guarantee guarantee = Guarantee.POWER_LOSS;
+
+  private ObservationBuilder block(String log, double p99Ms) {
+    Parameters params = Parameters.of(Map.of("ratePerSecond", rate, "arrival", "poisson"));
+    Point point = new Point("load", log, guarantee, 8, ThreadKind.CALLBACKS, recordBytes, params);
+    return Observation.of(point, all.size(), 0)
+        .time(Instant.EPOCH, 1)
+        .cost(new Cost(rate, (double) rate, null, null, null, null, null, null, null, null))
+        .metric("responseP99Ns", 1e6 * p99Ms);
+  }
+
+  private void measured(String log, double... p99Ms) {
+    for (double each : p99Ms) {
+      all.add(block(log, each).ok());
+    }
+  }
+
+  private LoadNames names() {
+    return LoadNames.of(new JsonMapper().valueToTree(PLAN), all);
+  }
+
+  private String sentence() {
+    return LoadCurve.comparison(names(), all).orElseThrow();
+  }
+
+  @Test
+  void shouldClaimADifferenceThatEveryBlockShows() {
+    measured("sync", 4, 8, 4, 8);
+    measured("group-1ms", 2, 4, 2, 4);
+    assertEquals(
+        "At 5,000/s, group (maxDelay 1 ms) has the lowest p99, 3.00 ms; it is higher for sync, by"
+            + " 2.0× (2.0-2.0).",
+        sentence());
+  }
+
+  @Test
+  void shouldCallNoiseNeitherADifferenceNorEquality() {
+    measured("sync", 17, 80, 3, 40);
+    measured("group", 18, 5, 30, 9);
+    assertTrue(sentence().endsWith("too noisy to say whether it differs for sync."), sentence());
+    assertFalse(sentence().contains("lowest") || sentence().contains("same"), sentence());
+  }
+
+  @Test
+  void shouldCallLogsEqualOnlyWithANarrowInterval() {
+    measured("sync", 2.02, 1.99, 2.03, 2.0);
+    measured("group", 2, 2, 2, 2);
+    assertTrue(sentence().endsWith("the same within 10 % for sync."), sentence());
+  }
+
+  @Test
+  void shouldClaimNothingFromTwoUndisturbedBlocks() {
+    measured("group", 1, 1, 1);
+    measured("sync", 50, 50);
+    all.add(block("sync", 50).ok().disturbed("busy"));
+    assertTrue(sentence().contains("too noisy"), sentence());
+  }
+
+  @Test
+  void shouldNotRankALogFirstThatMissedItsRateInOneBlock() {
+    measured("group", 9, 9, 9, 9);
+    measured("sync", 1, 1, 1);
+    all.add(block("sync", 1).missed("missed its rate"));
+    assertEquals(
+        "At 5,000/s, group has a p99 of 9.00 ms; the rate is too high for sync.", sentence());
+    String table = OpenLoadTable.document(names(), all).render(TableStyle.plain().withWidth(80));
+    assertTrue(table.contains("< sync at 5,000/s, in 1 of 4 blocks: missed its rate"), table);
+    table.lines().forEach(line -> assertTrue(line.length() <= 80, line));
+  }
+
+  @Test
+  void shouldAnswerForTheHighestRateThatALogSustains() {
+    measured("group", 1, 1, 1);
+    measured("sync", 2, 2, 2);
+    rate = 9000;
+    all.add(block("group", 90).missed("missed its rate"));
+    assertTrue(sentence().startsWith("At 5,000/s"), sentence());
+    measured("sync", 3);
+    assertTrue(sentence().startsWith("At 9,000/s, sync"), sentence());
+  }
+
+  @Test
+  void shouldSayIfTheFastestLogPromisesLess() {
+    measured("group", 2, 2, 2);
+    measured("sync", 3, 3, 3);
+    assertFalse(sentence().contains("weaker"), sentence());
+    guarantee = Guarantee.PROCESS_CRASH;
+    measured("buffered", 1, 1, 1);
+    assertTrue(sentence().contains("1.00 ms, with a weaker guarantee"), sentence());
+  }
+
+  @Test
+  void shouldCompareSeveralLogsOnlyAtTheSameRecordSize() {
+    measured("group", 1, 1, 1);
+    recordBytes = 4096;
+    measured("group", 2, 2, 2);
+    assertTrue(sentence().contains("group (record 1 KiB) has the lowest p99"), sentence());
+    measured("sync", 3, 3, 3);
+    assertTrue(sentence().contains("group (record 4 KiB) has the lowest p99"), sentence());
+  }
+}
