@@ -87,7 +87,11 @@ public final class OpenLoadTable {
             .heading("Response times under an open-loop load, " + Quantities.count(blocks, "block"))
             .add(all.workload())
             .table(columns(names, lines))
-            .faint("ratio: p99 relative to the first row of its group, compared block by block.")
+            .faint(
+                "ratio: p99 relative to the first row of its group, compared block by block."
+                    + (lines.stream().anyMatch(it -> it.ratio().equals("-"))
+                        ? " It needs a sustained rate, and three undisturbed blocks of both rows."
+                        : ""))
             .space();
     Collection<List<Line>> logs =
         Groups.by(lines, it -> LoadNames.withoutRate(it.row.point())).values();

@@ -87,6 +87,8 @@ class LoadRankingTest {
     measured("group", 1, 1, 1);
     measured("sync", 50, 50);
     all.add(block("sync", 50).ok().disturbed("busy"));
+    assertTrue(
+        OpenLoadTable.document(names(), all).render(TableStyle.plain()).contains("It needs"));
     assertTrue(sentence().contains("too noisy"), sentence());
   }
 
