@@ -61,9 +61,6 @@ record LoadMetrics(
           Limit.Cause.COMPILER,
           Limit.Cause.SENDER);
 
-  /** How often the kernel returned freed memory to its hypervisor; absent for never. */
-  static final String PAGE_REPORTS = "freePageReports";
-
   /** No compiler explains a rate that is missed by this factor. */
   static final int OVERLOAD_FACTOR = 3;
 
@@ -138,14 +135,6 @@ record LoadMetrics(
         .filter(limit ->
             limit.host() != null ? cause != Limit.Cause.NONE : cause == Limit.Cause.UNKNOWN)
         .ifPresent(builder::limit);
-    Limit found = builder.ok().limit();
-    if (load.counts().containsKey(PAGE_REPORTS) && found.evidence() != null) {
-      String reports =
-          " The kernel returned freed memory to its hypervisor meanwhile (free page reporting),"
-              + " which can stall the disk.";
-      builder.limit(
-          new Limit(found.cause(), found.evidence() + reports, found.advice(), found.host()));
-    }
     slowWriteBack()
         .filter(_ -> !missed)
         .map(times ->

@@ -22,7 +22,6 @@ import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
-import org.ackmark.wal.io.FileMethod;
 
 /**
  * Runs a load test at a single target rate. It prepares the log's segment files, runs the test in a
@@ -77,8 +76,10 @@ final class RateRunner implements AutoCloseable {
     used.merge(folder, log.replicas(), Math::max);
     boolean newFiles = replicasBefore == null || replicasBefore < log.replicas() || !log.recycles();
     if (newFiles) {
-      if (log.fileMethod().filter(FileMethod::direct).isPresent()) {
-        var _ = PageCache.evict(folder); // or the log's writes would free that memory meanwhile
+      // Direct writes would free the cache during the load. So may the system, if it reclaims the
+      // many spares of replicas.
+      if (log.fileMethod().filter(it -> it.direct() || log.replicas() > 1).isPresent()) {
+        var _ = PageCache.evict(folder);
       }
       recording.settle(List.of(folder)); // wait for deletions and new segments
     }

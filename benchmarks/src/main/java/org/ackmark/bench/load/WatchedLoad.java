@@ -22,6 +22,7 @@ import org.ackmark.bench.measure.Sample;
 import org.ackmark.bench.measure.ShardBalance;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Metric;
@@ -127,7 +128,10 @@ final class WatchedLoad implements Load {
           disks.stream().mapToLong(WatchedDisk::syncsNs).reduce(paidNs, Math::max));
     }
     if (pageReports > 0) {
-      counts.put(LoadMetrics.PAGE_REPORTS, pageReports);
+      counts.put("freePageReports", pageReports);
+    }
+    if (pageReports > 0 && log.recycles()) { // else the log itself may have freed the memory
+      counts.put(UsualConditions.PAGE_REPORT_STALL, calls.maxNs());
     }
     counts.put("blockedSends", sum(InFlight::blockedSends));
     counts.put("blockedNs", sum(InFlight::blockedNs));

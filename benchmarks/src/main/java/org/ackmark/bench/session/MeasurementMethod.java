@@ -11,8 +11,8 @@ import org.ackmark.wal.WalOptions;
  * <p>Runs of different versions are never compared. If a change alters what a method's results
  * mean, give it a number above all of these. Releases up to 1.1.0 used the numbers up to 14.
  *
- * <p>Closed loops with a group commit delay have a number of their own, because many commits of version
- * 1.2.0 skipped the delay. The baselines of all other runs stay valid.
+ * <p>Closed loops with a group commit delay have a number of their own, because many commits of
+ * version 1.2.0 skipped the delay. The baselines of all other runs stay valid.
  */
 public enum MeasurementMethod {
   /** Each window has a new JVM, with the profile's warm-up. */

@@ -13,6 +13,7 @@ import org.ackmark.results.CpuLoss;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.Quartiles;
 import org.ackmark.results.Replication;
 
@@ -34,9 +35,16 @@ import org.ackmark.results.Replication;
  * </ul>
  *
  * <p>A quantity is checked only if the run has at least 8 samples of it. Competition for the CPU
- * has a fixed limit instead, because it slows some logs far more than others. Immutable.
+ * has a fixed limit instead, because it slows some logs far more than others. So has a stall during
+ * free page reporting. Immutable.
  */
 public final class UsualConditions {
+  /** The longest call to the disk, if the kernel reported memory that the log did not free. */
+  public static final String PAGE_REPORT_STALL = "pageReportStallNs";
+
+  /** A report of a few MiB is no longer than a slow sync. */
+  private static final long MIN_REPORT_STALL_NS = 20_000_000;
+
   private static final int MIN_VALUES = 8;
   private static final int FAR_OUT = 3; // Tukey's outer fence
   private static final double MIN_FOREIGN_SYNCS = 20; // for 100 of its own
@@ -117,10 +125,15 @@ public final class UsualConditions {
     if (competition.isPresent() && observation.arm() == null) { // arms share it alike
       return competition.get();
     }
+    double stallNs = observation.metrics().getOrDefault(PAGE_REPORT_STALL, 0.0);
+    if (stallNs >= MIN_REPORT_STALL_NS) {
+      return "the disk stalled for %s while the kernel returned freed memory to its hypervisor"
+          .formatted(Quantities.time(stallNs));
+    }
     return outlier(observation);
   }
 
-  /** Like {@link #reason}, but disregards competition for the CPU. */
+  /** Like {@link #reason}, but disregards competition for the CPU, and reports of freed memory. */
   public String outlier(Observation observation) {
     Conditions conditions = observation.conditions();
     if (!diskNs(conditions).allMatch(ns -> disk.holds(Math.log(ns)))) {

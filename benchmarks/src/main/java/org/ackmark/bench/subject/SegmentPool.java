@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.WalOptions;
@@ -76,13 +78,17 @@ record SegmentPool(Path directory, WalOptions given, long logBytes) {
     force(directory);
   }
 
+  /**
+   * Gives the files that the last log has used the names that it took. The next log then takes the
+   * same files, and does not leave the whole pool idle in the page cache, to be reclaimed later.
+   */
   private void rename(List<Path> usable) throws IOException {
-    List<Path> temporary = new ArrayList<>();
-    for (Path file : usable) { // twice, because the final names may be taken
-      temporary.add(Files.move(file, directory.resolve("renamed-" + temporary.size())));
-    }
-    for (int i = 0; i < temporary.size(); i++) {
-      Files.move(temporary.get(i), spare(i));
+    List<Path> names = IntStream.range(0, usable.size()).mapToObj(this::spare).toList();
+    Iterator<Path> vacant = names.stream().filter(name -> !usable.contains(name)).iterator();
+    for (Path file : usable) {
+      if (!names.contains(file)) {
+        Files.move(file, vacant.next());
+      }
     }
   }
 

@@ -7,7 +7,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -166,6 +168,15 @@ class UsualConditionsTest {
         "the disk did 500 syncs/s before the measurement and 5,000 after; 3,846 to 6,499 is typical"
             + " in this run",
         UsualConditions.marked(run).get(3).reason());
+  }
+
+  @Test
+  void shouldMarkOnlyALongStallDuringFreePageReporting() {
+    List<Observation> run = new ArrayList<>(run(_ -> QUIET_NS));
+    String metric = UsualConditions.PAGE_REPORT_STALL;
+    run.set(2, run.get(2).withMetrics(new TreeMap<>(Map.of(metric, 5e6))));
+    run.set(3, run.get(3).withMetrics(new TreeMap<>(Map.of(metric, 130e6))));
+    assertEquals(List.of(3), marked(run));
   }
 
   @Test

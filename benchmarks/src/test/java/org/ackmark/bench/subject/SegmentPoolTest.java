@@ -49,6 +49,21 @@ class SegmentPoolTest {
   }
 
   @Test
+  void shouldNotMoveTheFilesThatTheLastLogDidNotUse() throws Exception {
+    SegmentPool stock = stock(WalOptions.of(Variant.BUFFERED));
+    stock.prepare();
+    Wal.open(directory, stock.options()).close();
+    Path unused =
+        segments().stream()
+            .filter(it -> it.getFileName().toString().startsWith("spare-9"))
+            .findFirst()
+            .orElseThrow();
+    Object inode = Files.getAttribute(unused, "unix:ino");
+    stock.prepare();
+    assertEquals(inode, Files.getAttribute(unused, "unix:ino"));
+  }
+
+  @Test
   void shouldDeleteFilesThatAreNotSpares() throws Exception {
     Files.writeString(directory.resolve("snapshot-00000000000000000042"), "x");
     Files.writeString(directory.resolve("spare-000000000001"), "of another size");
