@@ -41,6 +41,7 @@ final class KnobSearch {
   /** Variants are compared after this many rounds, because a bad delay hides their differences. */
   private static final int FIRST_ROUNDS = 2;
 
+  private static final int STALL_FACTOR = 10;
   private static final int MAX_TRIALS = 3;
   private static final int MAX_CONTENDERS = 3;
   private static final int MAX_IDLE_ROUNDS = 2;
@@ -92,7 +93,7 @@ final class KnobSearch {
     for (Candidate other : order.subList(finalists.size(), order.size())) {
       ruledOut.add(
           table.of(other).isEmpty()
-              ? RuledOut.untried(other, noTime(first, untried.size()))
+              ? RuledOut.untried(other, noTime(first, untried))
               : table.ruledOut(other));
     }
     ruledOut.addAll(skipped);
@@ -108,13 +109,13 @@ final class KnobSearch {
   }
 
   /** Says which budget would reach the untried settings, after the knobs of the first one. */
-  private String noTime(Candidate first, int untried) {
+  private String noTime(Candidate first, Set<Candidate> untried) {
     int ofKnobs =
         space.knobs(first).stream()
             .mapToInt(knob -> space.coarse(first, knob).size() + 2 * FIRST_ROUNDS)
             .sum();
     return "%s; testing it needs about --time %sm"
-        .formatted(TimeBudget.NO_TIME, trials.minutesFor(ofKnobs + untried, ratePerSecond));
+        .formatted(TimeBudget.NO_TIME, trials.minutesFor(ofKnobs, untried, ratePerSecond));
   }
 
   /** Refines the knobs of one setting, and returns the best; that one if there is no time. */
@@ -293,7 +294,17 @@ final class KnobSearch {
     if (!trials.allowsSearch(candidate, ratePerSecond)) {
       return false;
     }
-    table.add(candidate, trials.load(candidate, ratePerSecond, SettingTrials.Stage.SEARCH));
+    LoadTestResult trial = trials.load(candidate, ratePerSecond, SettingTrials.Stage.SEARCH);
+    if (isStalled(trial) && trials.allowsSearch(candidate, ratePerSecond)) {
+      trial = trials.load(candidate, ratePerSecond, SettingTrials.Stage.SEARCH);
+    }
+    table.add(candidate, trial);
     return true;
+  }
+
+  /** Such a trial would drop its setting for good, even if it is the best. */
+  private boolean isStalled(LoadTestResult trial) {
+    return trial.p99Ns() > STALL_FACTOR * trial.ns(Slo.Statistic.P50)
+        && trials.judged(List.of(trial)).getFirst().disturbed();
   }
 }

@@ -58,7 +58,9 @@ final class LoadTrials implements SettingTrials {
     if (budget.renewsJvms()) {
       observer.renewJvms();
     }
-    observer.renewFiles();
+    if (budget.renewsFiles()) {
+      observer.renewFiles();
+    }
   }
 
   @Override

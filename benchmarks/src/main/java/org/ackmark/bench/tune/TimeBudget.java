@@ -85,6 +85,14 @@ record TimeBudget(Requirement requirement, long budgetNs, Scenario scenario) {
     return requirement.replicas().isEmpty() && budgetNs >= FRESH_JVMS_FROM_NS;
   }
 
+  /**
+   * Returns whether each block of the verification gets new files. Those of several replicas take
+   * longer to make than to measure, and already lie in several places on the device.
+   */
+  boolean renewsFiles() {
+    return requirement.replicas().isEmpty();
+  }
+
   /** Returns the time that is kept for {@link ZoneLoads}, after the verification. */
   long zonesNs() {
     int loads = requirement.replicas().map(on -> on.otherLayouts().size()).orElse(0);

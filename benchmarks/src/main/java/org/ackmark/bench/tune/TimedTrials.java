@@ -2,6 +2,7 @@ package org.ackmark.bench.tune;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,8 @@ final class TimedTrials implements SettingTrials {
   private final List<Long> blockOverheadsNs = new ArrayList<>(); // of the verification
   private final Set<List<Object>> warmCode = new HashSet<>();
   private int alternatives = 1;
-  private long laterSearchesNs;
+  private List<Object> firstCode = List.of(); // of the first setting in the present search
+  private long shareEndsNs = Long.MAX_VALUE; // of the search, by elapsedNs
 
   /** Creates trials for a command that has run for {@code elapsedNs}. */
   TimedTrials(SettingTrials trials, TimeBudget budget, LongSupplier elapsedNs) {
@@ -80,6 +82,12 @@ final class TimedTrials implements SettingTrials {
     return candidate.log().replication().isEmpty() || warmCode.contains(code(candidate))
         ? 0
         : WarmUp.AUTO.expectedNs(candidate.log(), true);
+  }
+
+  private long warmUpsNs(Collection<Candidate> candidates) {
+    return Groups.by(List.copyOf(candidates), TimedTrials::code).values().stream()
+        .mapToLong(alike -> warmUpNs(alike.getFirst()))
+        .sum();
   }
 
   @Override
@@ -141,13 +149,12 @@ final class TimedTrials implements SettingTrials {
    */
   void shareSearch(int all, List<Candidate> unsearched) {
     alternatives = all;
-    laterSearchesNs = 0;
-    long warmUpsNs =
-        Groups.by(unsearched, TimedTrials::code).values().stream()
-            .mapToLong(alike -> warmUpNs(alike.getFirst()))
-            .sum();
-    long shareNs = Math.max(0, searchLeftNs() - warmUpsNs) / unsearched.size();
-    laterSearchesNs = Math.max(0, searchLeftNs() - shareNs - warmUpNs(unsearched.getFirst()));
+    firstCode = code(unsearched.getFirst());
+    shareEndsNs = Long.MAX_VALUE;
+    if (unsearched.size() > 1) {
+      long shareNs = Math.max(0, searchLeftNs() - warmUpsNs(unsearched)) / unsearched.size();
+      shareEndsNs = elapsedNs.getAsLong() + shareNs + warmUpNs(unsearched.getFirst());
+    }
   }
 
   /** Returns the time to keep for verifying so many more alternatives. */
@@ -159,8 +166,8 @@ final class TimedTrials implements SettingTrials {
 
   /** Returns whether another trial of the search leaves enough time for the verification. */
   boolean allowsSearch(Candidate candidate, long ratePerSecond) {
-    // The first setting must be warmed up anyway, and another variant is worth only spare time.
-    long warmUpNs = warmCode.isEmpty() ? 0 : warmUpNs(candidate);
+    // The first setting must be warmed up anyway. Another variant also needs time for its search.
+    long warmUpNs = code(candidate).equals(firstCode) ? 0 : 2 * warmUpNs(candidate);
     return searchLeftNs() >= loadNs(Stage.SEARCH, ratePerSecond) + warmUpNs;
   }
 
@@ -173,12 +180,16 @@ final class TimedTrials implements SettingTrials {
     }
     int finalists = alternatives > 1 ? alternatives : budget.reservedFinalists();
     long minNs = loadNs * TimeBudget.MIN_BLOCKS * finalists;
-    return leftNs() - scaledNs(TimeBudget.LOSSES_NS) - minNs - spareNs - laterSearchesNs;
+    long crashesNs = scaledNs(TimeBudget.LOSSES_NS) * Math.ceilDiv(finalists, TimeBudget.FINALISTS);
+    return Math.min(leftNs() - crashesNs - minNs - spareNs, shareEndsNs - elapsedNs.getAsLong());
   }
 
-  /** Returns a budget in minutes with which the search could make this many more trials. */
-  long minutesFor(int moreTrials, long ratePerSecond) {
-    long missingNs = moreTrials * loadNs(Stage.SEARCH, ratePerSecond) - searchLeftNs();
+  /** Returns a budget in minutes with which the search could try these, after so many trials. */
+  long minutesFor(int firstTrials, Collection<Candidate> untried, long ratePerSecond) {
+    long missingNs =
+        (firstTrials + untried.size()) * loadNs(Stage.SEARCH, ratePerSecond)
+            + 2 * warmUpsNs(untried)
+            - searchLeftNs();
     long neededNs = budget.budgetNs() + (long) (missingNs / SEARCH_SHARE);
     return Math.ceilDiv(neededNs, TimeUnit.MINUTES.toNanos(1));
   }

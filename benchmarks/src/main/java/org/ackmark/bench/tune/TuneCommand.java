@@ -58,7 +58,7 @@ import picocli.CommandLine.Option;
       "",
       "Considers only settings within your data loss limit. Short tests compare",
       "log variants and their parameters: delay, siblings, groups in flight, interval,",
-      "lag and preallocation. The best settings are retested on new files."
+      "lag and preallocation. The best settings are then tested again."
     },
     exitCodeList = {
       "0:a setting meets the objective",

@@ -88,6 +88,15 @@ class KnobSearchTest {
   }
 
   @Test
+  void shouldRepeatATrialThatAStallOfTheMachineHasSpoilt() {
+    SimulatedTrials machine = new SimulatedTrials(1, 0).model(o -> 4e5 + o.groupDelayNs());
+    machine.stalledTrial = 1;
+    TuningResult result = machine.tune("p99<10ms,20k/s", EXT4, BUDGET_NS);
+    assertEquals(machine.searched.get(0), machine.searched.get(1));
+    assertEquals(WalOptions.of(Variant.GROUP), choice(result));
+  }
+
+  @Test
   void shouldFindTheGroupsInFlightOfAnotherVariant() {
     ToDoubleFunction<WalOptions> model =
         options ->

@@ -48,6 +48,9 @@ final class SimulatedTrials implements SettingTrials {
   /** The setting of each load of the search, in order. */
   final List<Candidate> searched = new ArrayList<>();
 
+  /** The load of the search, counted from 1, that a stall of the machine disturbs. */
+  int stalledTrial;
+
   long elapsedNs = 4_000_000_000L; // the start of the JVM, and the doctor
   int stoppedLoads;
 
@@ -197,6 +200,9 @@ final class SimulatedTrials implements SettingTrials {
     } else {
       searched.add(candidate);
       ns = luckyP99Ns.getOrDefault(variant, ns);
+      if (searched.size() == stalledTrial) {
+        return new LoadTestResult(loads, ratePerSecond, response(ns / 2, 100 * ns), null, true);
+      }
     }
     long held = capacityPerSecond(candidate);
     long p99Ns = Math.round(ns * Math.exp(noise * random.nextGaussian()));

@@ -70,7 +70,8 @@ class ZoneSearchTest {
   void shouldNotAdviseATimeThatIsTooShortAgain() {
     Candidates seven = candidates(Failures.ONE, CrashKind.POWER);
     String reason = tune(seven, 3).ruledOut().getLast().reason();
-    assertTrue(reason.matches("not tested within the time limit; .* about --time [0-9]m"), reason);
+    assertTrue(
+        reason.matches("not tested within the time limit; .* about --time 1?[0-9]m"), reason);
     long minutes = Long.parseLong(reason.replaceAll("[^0-9]", ""));
     assertEquals(7, seven.tried().size());
     assertTrue(tune(seven, minutes).trials().tried().containsAll(seven.tried()));

@@ -55,7 +55,7 @@ public final class TuneText {
         .number("p50", it -> time(it.setting().p50Ns()))
         .number("p99", it -> time(it.setting().p99Ns()))
         .text(
-            "objective",
+            "verdict",
             it ->
                 switch (it.outcome()) {
                   case MET -> "met";
