@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SchemaVersionTest {
   @Test
   void shouldDistinguishANewerMinorVersionFromAnotherMajorOne() {
-    assertTrue(SchemaVersion.parse("1.9").newer());
-    assertTrue(SchemaVersion.parse("1.9").readable());
+    assertTrue(SchemaVersion.parse("1.99").newer());
+    assertTrue(SchemaVersion.parse("1.99").readable());
     assertFalse(SchemaVersion.parse("2.0").readable());
     assertFalse(SchemaVersion.CURRENT.newer());
   }

@@ -65,9 +65,7 @@ public final class TunedFile {
     }
     lines.add("# ackmark tune, asked for " + result.requirement());
     Wrapping.lines(answer, WIDTH, 0).forEach(line -> lines.add("# " + line));
-    if (result.best().replication() != null) {
-      lines.add(REPLICATION + ": " + result.best().replication());
-    }
+    result.best().replicationWithoutLink().ifPresent(it -> lines.add(REPLICATION + ": " + it));
     if (result.best().shards() != null) {
       lines.add("# shards: " + result.best().shards());
     }

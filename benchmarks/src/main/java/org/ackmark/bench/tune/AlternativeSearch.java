@@ -93,7 +93,9 @@ final class AlternativeSearch {
             .thenComparingLong(it -> -it.finalist().ratePerSecond())
             .thenComparingInt(it -> it.outcome() == Outcome.MET ? it.candidate().log().shards() : 0)
             .thenComparingLong(VerifiedSetting::p99Ns);
-    return Collections.min(results.values(), Comparator.comparing(TuningResult::best, order));
+    return Collections.min(
+        results.values(),
+        Comparator.comparing(TuningResult::outcome).thenComparing(TuningResult::best, order));
   }
 
   /** Counts the machines that may stay down. What a reboot may lose is part of the requirement. */

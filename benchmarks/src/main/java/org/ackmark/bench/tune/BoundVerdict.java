@@ -1,6 +1,7 @@
 package org.ackmark.bench.tune;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
@@ -47,7 +48,7 @@ record BoundVerdict(Slo.Term term, List<LoadTestResult> blocks, List<LoadTestRes
   }
 
   private boolean isSettingToBlame() {
-    if (isAlwaysTooSlow() || isAlwaysPaused()) {
+    if (isAlwaysTooSlow() || isOwnMiss(blocks, loads, load -> load.misses(term))) {
       return true;
     }
     List<LoadTestResult> own =
@@ -71,9 +72,10 @@ record BoundVerdict(Slo.Term term, List<LoadTestResult> blocks, List<LoadTestRes
    * A host may pause a machine that syncs too often. A miss in every load is then the cost of the
    * setting on this machine, and no accident.
    */
-  private boolean isAlwaysPaused() {
+  static boolean isOwnMiss(
+      List<LoadTestResult> blocks, List<LoadTestResult> loads, Predicate<LoadTestResult> missed) {
     return blocks.size() >= TimeBudget.MIN_BLOCKS
-        && loads.stream().allMatch(load -> load.misses(term))
+        && loads.stream().allMatch(missed)
         && 2 * blocks.stream().filter(BoundVerdict::hasOtherExcuse).count() < blocks.size();
   }
 

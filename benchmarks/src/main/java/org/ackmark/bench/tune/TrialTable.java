@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Quartiles;
 
@@ -56,6 +57,14 @@ final class TrialTable {
 
   List<LoadTestResult> of(Candidate candidate) {
     return trials.getOrDefault(candidate, List.of());
+  }
+
+  /** Returns whether a search at a given rate could have tried a delay, but has tried none. */
+  boolean lacksDelays(Candidate candidate) {
+    return space.requirement().ratePerSecond().isPresent()
+        && space.knobs(candidate).contains(SearchKnob.DELAY)
+        && Stream.concat(Stream.of(candidate), tried().stream())
+            .allMatch(it -> it.isForeign() || it.options().groupDelayNs() == 0);
   }
 
   /** Returns the settings that were tried, the best first. */

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.subject.LogSpec;
@@ -49,7 +48,7 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
               evidence.passed() ? null : "The load tests passed, but " + evidence.sentence() + ".";
           case INCONCLUSIVE -> openAnswer(setting);
           case NOT_MET ->
-              delayMayHelp(tuning)
+              tuning.delayMayHelp()
                   ? "The machine paused, and no time was left to try fewer syncs. Use a larger"
                       + " --time."
                   : null;
@@ -59,18 +58,6 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
         settle == null ? setting.outcome() : Outcome.INCONCLUSIVE,
         verified(setting, Place.NEAREST),
         settle);
-  }
-
-  /** Returns whether pauses caused the miss of a setting, and the search had no time for delays. */
-  private boolean delayMayHelp(TuningResult tuning) {
-    VerifiedSetting best = tuning.best();
-    long paused =
-        best.blocks().stream().filter(it -> it.interference() == Interference.PAUSES).count();
-    return 2 * paused > best.blocks().size()
-        && best.terms().allMatch(term -> term.allows(best.ns(Slo.Statistic.P50)))
-        && space.knobs(best.candidate()).contains(SearchKnob.DELAY)
-        && best.candidate().options().groupDelayNs() == 0
-        && tuning.trials().tried().size() < 2;
   }
 
   /** Returns the verdicts of all alternatives, also of those that had no setting to try. */

@@ -3,6 +3,8 @@ package org.ackmark.bench.tune;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ackmark.bench.objective.Interference;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 
 /**
@@ -30,6 +32,16 @@ record TuningResult(
   record Looser(Candidate candidate, LoadTestResult trial) {}
 
   Outcome outcome() {
-    return best.outcome();
+    return delayMayHelp() ? Outcome.INCONCLUSIVE : best.outcome();
+  }
+
+  /** Returns whether pauses caused a miss at a given rate, and no time was left to try a delay. */
+  boolean delayMayHelp() {
+    long paused =
+        best.blocks().stream().filter(it -> it.interference() == Interference.PAUSES).count();
+    return best.outcome() == Outcome.NOT_MET
+        && 2 * paused > best.blocks().size()
+        && best.terms().allMatch(term -> term.allows(best.ns(Slo.Statistic.P50)))
+        && trials.lacksDelays(best.candidate());
   }
 }

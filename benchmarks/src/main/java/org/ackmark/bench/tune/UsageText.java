@@ -21,13 +21,15 @@ final class UsageText {
   static Document of(TunePlan plan, TuneResult result, Path file) {
     TunedSetting best = result.best();
     Document text = new Document(4);
-    if (Variant.labelled(best.options().getOrDefault("variant", "")).isPresent()) {
-      text.paragraph(
-          "Configure %s%s. In Java, WalOptions.read reads this from %s."
-              .formatted(settings(WalOptions.of(best.options())), where(best), file.getFileName()));
+    if (Variant.labelled(best.options().getOrDefault("variant", "")).isEmpty()) {
+      return text; // a third-party log, whose settings the notes give in its own terms
     }
+    text.paragraph(
+        "Configure %s%s. In Java, WalOptions.read reads the log's settings from %s."
+            .formatted(settings(WalOptions.of(best.options())), where(best), file.getFileName()));
     String load = "    ackmark load --rate %s/s --record-bytes %s%s \\";
-    return text.paragraph("To measure it again, adapt this:")
+    return text.paragraph(
+            "To measure it again, add any other options of your load, such as --dir, to:")
         .line(
             load.formatted(
                 best.ratePerSecond(),
@@ -46,7 +48,8 @@ final class UsageText {
     if (best.replication() == null) {
       return best.shards() == null ? "" : " on each of %s shards".formatted(best.shards());
     }
-    var quorum = Replication.labelled(best.replication()).orElseThrow().quorum();
+    var quorum =
+        Replication.labelled(best.replicationWithoutLink().orElseThrow()).orElseThrow().quorum();
     return quorum.n() == 1
         ? " on a single replica"
         : " on each of %s replicas, and acknowledge a write when %s have %s it"

@@ -119,7 +119,8 @@ record VerifiedSetting(
     List<LoadTestResult> missed =
         failed.isEmpty() ? blocks.stream().filter(block -> !block.held()).toList() : failed;
     boolean excused = 2 * missed.stream().filter(LoadTestResult::isExcused).count() > missed.size();
-    return outcome == Outcome.NOT_MET && excused ? Outcome.INCONCLUSIVE : outcome;
+    boolean always = failed.isEmpty() && BoundVerdict.isOwnMiss(blocks, loads(), it -> !it.held());
+    return outcome == Outcome.NOT_MET && excused && !always ? Outcome.INCONCLUSIVE : outcome;
   }
 
   /** Returns the typical block's p99, which ranks settings; the largest long without blocks. */

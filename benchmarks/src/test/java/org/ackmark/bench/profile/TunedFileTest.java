@@ -98,6 +98,14 @@ class TunedFileTest {
   }
 
   @Test
+  void shouldWriteAReplicationThatItCanReadDespiteAnEmulatedLink() {
+    assertTrue(isWritten(Map.of("variant", "group"), Outcome.MET, "log-3-2-2-synced-loopback-1ms"));
+    assertEquals(
+        Replication.labelled("log-3-2-2-synced-loopback"),
+        TunedFile.replication(TunedFile.in(run).orElseThrow()));
+  }
+
+  @Test
   void shouldWriteNoSettingForAForeignLog() {
     assertEquals(false, isWritten(Map.of()));
     assertEquals(true, isWritten(Map.of("variant", "group")));

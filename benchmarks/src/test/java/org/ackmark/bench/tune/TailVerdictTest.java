@@ -141,6 +141,7 @@ class TailVerdictTest {
   @Test
   void shouldCountPausesInEveryLoadAsTheCostOfTheSetting() {
     assertAnswer(Outcome.NOT_MET, "comes nearest", tune(P99, _ -> stalled(3, Interference.PAUSES)));
+    assertAnswer(Outcome.NOT_MET, "missed", tune("800/s", _ -> PAUSED.withProblem("missed")));
     assertEquals(Outcome.NOT_MET, tune(P99, _ -> stalled(3, null)).outcome());
   }
 

@@ -213,7 +213,7 @@ public record LoadTable(List<Observation> trials) {
     return text;
   }
 
-  private static List<String> oddities(Observation trial) {
+  static List<String> oddities(Observation trial) {
     List<String> found = new ArrayList<>();
     if (count(trial, "plateau1PerSecond") > 0) {
       found.add(

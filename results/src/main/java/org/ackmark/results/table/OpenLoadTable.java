@@ -99,6 +99,13 @@ public final class OpenLoadTable {
     promises.forEach((promise, own) ->
         text.beside("  ", (promises.size() == 1 ? "each log" : named(own) + ":") + " " + promise));
     text.add(all.setup());
+    for (Line line : lines) {
+      line.row.blocks().stream()
+          .flatMap(it -> LoadTable.oddities(it).stream())
+          .findFirst()
+          .ifPresent(it ->
+              text.beside("  ", "%s at %s: %s".formatted(line.name(), line.ranking.rate(), it)));
+    }
     Groups.by(lines, it -> it.row.summary().mark())
         .forEach((mark, own) -> {
           if (mark == Status.FAILED) { // each has its own reason, which may name a file

@@ -36,7 +36,9 @@ public final class TuneText {
 
   private static Columns<TunedSetting> beside(TunedSetting best, TunedSetting baseline) {
     String first = best.place() == Place.RECOMMENDED ? "recommended" : "nearest";
-    String second = baseline.inUse() ? "in use" : "default";
+    boolean plain =
+        TuneWords.withoutAlternative(baseline).equals(baseline.options().get("variant"));
+    String second = baseline.inUse() ? "in use" : plain ? "default" : "untuned";
     return Columns.of(List.of(best, baseline))
         .text("", it -> it.equals(best) ? first : second)
         .text("setting", TuneWords::withoutAlternative)

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Labelled;
 import org.ackmark.results.crash.LossBound;
@@ -120,6 +121,12 @@ public record TunedSetting(
       return times;
     }
     return p99Ns == null ? List.of() : List.of(new Time("p99", p99Ns, p99LowNs, p99HighNs));
+  }
+
+  /** Returns {@link #replication} without the emulated link that may follow the placement. */
+  public Optional<String> replicationWithoutLink() {
+    return Optional.ofNullable(replication)
+        .map(label -> label.replaceFirst("^((?:[^-]+-){5}[a-z]+)-.*", "$1"));
   }
 
   /** Returns the largest loss that the setting's guarantee allows. */

@@ -187,7 +187,7 @@ class JsonReaderTest {
 
   @Test
   void shouldSkipFieldsThatANewerMinorVersionAdded() {
-    JsonReader newer = new JsonReader(SchemaVersion.parse("1.9"));
+    JsonReader newer = new JsonReader(SchemaVersion.parse("1.99"));
     Path file = file(LINE.replace("\"writers\":64", "\"writers\":64,\"added\":{\"x\":1}"));
     assertEquals(List.of(Samples.full()), newer.lines(file, Observation.class).all());
   }
