@@ -169,7 +169,8 @@ public final class TuneCommand extends RecordingCommand {
       return dryRunVerdict(plan.session(), search);
     }
     requireOpening(plan.foreign());
-    return record(plan.session(), search, recorded -> ended(plan, recorded, search));
+    return record(
+        plan.session(), search, recorded -> ended(recorded, search.result(), search.sizes()));
   }
 
   private TuneCommand asked() {
@@ -277,9 +278,7 @@ public final class TuneCommand extends RecordingCommand {
     }
   }
 
-  private ExitCode ended(TunePlan plan, Recorded recorded, TuneSession search) {
-    Optional<TuneResult> found = search.result();
-    List<SizeLatencies> sizes = search.sizes();
+  private ExitCode ended(Recorded recorded, Optional<TuneResult> found, List<SizeLatencies> sizes) {
     Path results = recorded.results().path();
     RunStatus status = recorded.run().status();
     Optional<Path> tunedFile = found.flatMap(_ -> TunedFile.in(results));
@@ -303,7 +302,8 @@ public final class TuneCommand extends RecordingCommand {
     } else {
       Document text =
           found.map(verbose ? TuneText::document : TuneText::brief).orElseGet(Document::new);
-      tunedFile.ifPresent(file -> text.apart(UsageText.of(plan, found.orElseThrow(), file)));
+      tunedFile.ifPresent(
+          file -> text.apart(UsageText.of(recorded.run(), found.orElseThrow(), file)));
       text.add(SizeLatencies.document(sizes)).add(BackgroundComparison.document(beside));
       print(text.render(terminal.style()));
     }

@@ -49,8 +49,8 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
           case INCONCLUSIVE -> openAnswer(setting);
           case NOT_MET ->
               tuning.delayMayHelp()
-                  ? "The machine paused, and no time was left to try fewer syncs. Use a larger"
-                      + " --time."
+                  ? "The machine paused, and the search did not try fewer syncs. Try again with a"
+                      + " larger --time."
                   : null;
         };
     return new Alternative(
@@ -137,9 +137,9 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
               .formatted(log.shards(), ofEach.inWords()));
     }
     ownRanking(tuning.trials()).ifPresent(notes::add);
+    boolean mayMislead = best.outcome() == Outcome.NOT_MET || tuning.trials().tried().size() < 2;
     tuning.ruledOut().stream()
-        .filter(
-            out -> best.outcome() == Outcome.NOT_MET && out.reason().startsWith(TimeBudget.NO_TIME))
+        .filter(out -> mayMislead && out.reason().startsWith(TimeBudget.NO_TIME))
         .findFirst()
         .ifPresent(out -> notes.add("%s was %s.".formatted(out.candidate().title(), out.reason())));
     tuning

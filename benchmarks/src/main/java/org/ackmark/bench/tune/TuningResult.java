@@ -35,7 +35,7 @@ record TuningResult(
     return delayMayHelp() ? Outcome.INCONCLUSIVE : best.outcome();
   }
 
-  /** Returns whether pauses caused a miss at a given rate, and no time was left to try a delay. */
+  /** Returns whether pauses caused a miss at a given rate, and the search has tried no delay. */
   boolean delayMayHelp() {
     long paused =
         best.blocks().stream().filter(it -> it.interference() == Interference.PAUSES).count();

@@ -7,6 +7,7 @@ import org.ackmark.bench.input.Label;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.profile.KnobTexts;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.results.Run;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Shell;
 import org.ackmark.results.tune.TuneResult;
@@ -18,7 +19,7 @@ import org.ackmark.wal.WalOptions;
 final class UsageText {
   private UsageText() {}
 
-  static Document of(TunePlan plan, TuneResult result, Path file) {
+  static Document of(Run run, TuneResult result, Path file) {
     TunedSetting best = result.best();
     Document text = new Document(4);
     if (Variant.labelled(best.options().getOrDefault("variant", "")).isEmpty()) {
@@ -33,8 +34,8 @@ final class UsageText {
         .line(
             load.formatted(
                 best.ratePerSecond(),
-                Quantity.ofBytes(plan.recordBytes()),
-                plan.store() ? " --store" : ""))
+                Quantity.ofBytes(run.profile().path("recordBytes").asLong()),
+                result.storeKeys() != null ? " --store" : ""))
         .line("        --tuned " + Shell.word(file));
   }
 

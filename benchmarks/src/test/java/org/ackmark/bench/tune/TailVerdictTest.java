@@ -51,17 +51,18 @@ class TailVerdictTest {
 
   /** Tunes on a machine whose loads of the verification, counted from 0, are given. */
   private static TuneResult tune(String requirement, IntFunction<LoadTestResult> loads) {
-    return tune(requirement, 1_200, loads);
+    return tune(requirement, 1_200, 2 * MS, loads);
   }
 
   private static TuneResult tune(
-      String requirement, long seconds, IntFunction<LoadTestResult> loads) {
+      String requirement, long seconds, long searchP99Ns, IntFunction<LoadTestResult> loads) {
     Requirement asked = Requirement.parse(requirement);
     Candidates all =
         Candidates.of(
             asked, new Candidates.Facts(200_000, null, 4096), Optional.empty(), List.of());
     TimeBudget budget = new TimeBudget(asked, seconds * 1_000 * MS, Scenario.PLAIN);
-    SimulatedTrials machine = new SimulatedTrials(1, 0).model(_ -> 2e6).verifying(loads);
+    SimulatedTrials machine =
+        new SimulatedTrials(1, 0).model(_ -> (double) searchP99Ns).verifying(loads);
     TuningResult tuning = machine.tune(all, budget.budgetNs(), Map.of());
     return new TuneRecords(all.space(), budget, TuneRecordsTest.crashTested(tuning))
         .of(tuning, SyncDoubts.NONE);
@@ -140,8 +141,14 @@ class TailVerdictTest {
 
   @Test
   void shouldCountPausesInEveryLoadAsTheCostOfTheSetting() {
-    assertAnswer(Outcome.NOT_MET, "comes nearest", tune(P99, _ -> stalled(3, Interference.PAUSES)));
-    assertAnswer(Outcome.NOT_MET, "missed", tune("800/s", _ -> PAUSED.withProblem("missed")));
+    assertAnswer(
+        Outcome.NOT_MET,
+        "comes nearest",
+        tune(P99, 1_200, 900 * MS, _ -> stalled(3, Interference.PAUSES)));
+    assertAnswer(
+        Outcome.NOT_MET,
+        "missed",
+        tune("800/s", 1_200, 900 * MS, _ -> PAUSED.withProblem("missed")));
     assertEquals(Outcome.NOT_MET, tune(P99, _ -> stalled(3, null)).outcome());
   }
 
@@ -155,8 +162,8 @@ class TailVerdictTest {
 
   @Test
   void shouldNotSayNoBecauseOfPausesBeforeADelayWasTried() {
-    TuneResult result = tune(P99, 60, _ -> stalled(3, Interference.PAUSES));
-    assertAnswer(Outcome.INCONCLUSIVE, "no time was left to try fewer syncs", result);
+    TuneResult result = tune(P99, 60, 900 * MS, _ -> stalled(3, Interference.PAUSES));
+    assertAnswer(Outcome.INCONCLUSIVE, "did not try fewer syncs", result);
   }
 
   @Test
