@@ -1,7 +1,7 @@
 # ackmark tune, asked for p95<50ms,2000/s,lose nothing,survive power
-# Take group: p95 368 µs at 2,000/s (321 µs to 402 µs in 5 blocks), with the upper confidence bound
+# Take group: p95 520 µs at 2,000/s (473 µs to 592 µs in 5 blocks), with the upper confidence bound
 # 99 % below the limit of p95<50ms; when the power fails it loses nothing (simulated: lost nothing
-# in 1,665 crash states).
+# in 980 crash states).
 variant: group
 segmentBytes: 67108864
 preallocation: recycled
