@@ -173,7 +173,9 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
     TrialTable table = tuning.trials();
     return space.starts().stream()
         .filter(it -> !table.of(it).isEmpty())
-        .min(Comparator.comparing((Candidate it) -> !it.inUse()).thenComparing(Candidate::changes))
+        .min(
+            Comparator.comparing((Candidate it) -> !it.inUse())
+                .thenComparingInt(Candidate::changes))
         .filter(it -> !it.equals(best.candidate()))
         .filter(it -> table.of(it).getFirst().ratePerSecond() == best.ratePerSecond())
         .map(it ->
