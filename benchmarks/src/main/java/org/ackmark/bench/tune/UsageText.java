@@ -28,14 +28,14 @@ final class UsageText {
     text.paragraph(
         "Configure %s%s. In Java, WalOptions.read reads the log's settings from %s."
             .formatted(settings(WalOptions.of(best.options())), where(best), file.getFileName()));
-    String load = "    ackmark load --rate %s/s --record-bytes %s%s \\";
     return text.paragraph(
             "To measure it again, add any other options of your load, such as --dir, to:")
         .line(
-            load.formatted(
-                best.ratePerSecond(),
-                Quantity.ofBytes(run.profile().path("recordBytes").asLong()),
-                result.storeKeys() != null ? " --store" : ""))
+            "    ackmark load --rate %s/s --record-bytes %s%s \\"
+                .formatted(
+                    best.ratePerSecond(),
+                    Quantity.ofBytes(run.profile().path("recordBytes").asLong()),
+                    result.storeKeys() != null ? " --store" : ""))
         .line("        --tuned " + Shell.word(file));
   }
 

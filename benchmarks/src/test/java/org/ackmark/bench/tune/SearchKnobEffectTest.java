@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -70,7 +70,7 @@ class SearchKnobEffectTest {
       long beyond,
       long limit,
       ToLongFunction<Copy> count,
-      Predicate<Operation> stuck,
+      Set<Kind> stuck,
       boolean leaderOnly) {
     Effect(
         SearchKnob knob,
@@ -79,7 +79,7 @@ class SearchKnobEffectTest {
         long beyond,
         long limit,
         ToLongFunction<Copy> count) {
-      this(knob, options, within, beyond, limit, count, NOTHING, false);
+      this(knob, options, within, beyond, limit, count, Set.of(), false);
     }
 
     @Override
@@ -87,8 +87,6 @@ class SearchKnobEffectTest {
       return "%s=%s of %s".formatted(knob.key(), beyond, options.variant());
     }
   }
-
-  private static final Predicate<Operation> NOTHING = _ -> false;
 
   private static List<Effect> effects() {
     List<Effect> all = new ArrayList<>();
@@ -106,7 +104,7 @@ class SearchKnobEffectTest {
             4,
             1,
             copy -> copy.count(Kind.WRITE, "segment-"),
-            it -> it.kind() == Kind.WRITE,
+            Set.of(Kind.WRITE),
             true));
     for (Variant variant : List.of(Variant.ASYNC, Variant.MMAP_ASYNC)) {
       WalOptions options = small(variant).withInterval(MS, HOUR, 1 << 30);
@@ -119,7 +117,7 @@ class SearchKnobEffectTest {
               HOUR,
               WRITERS * ROUNDS - 1,
               copy -> copy.log.writtenLsn(),
-              it -> it.kind() == Kind.SYNC,
+              Set.of(Kind.SYNC),
               false));
     }
     WalOptions rolling = small(Variant.GROUP).withSegmentBytes(8 << 10);
@@ -315,7 +313,7 @@ class SearchKnobEffectTest {
         copy.operations.removeIf(it -> it.name().startsWith("segment-")); // those of the opening
         copy.disk.hook(operation -> {
           copy.operations.add(operation);
-          if (operation.name().startsWith("segment-") && effect.stuck.test(operation)) {
+          if (operation.name().startsWith("segment-") && effect.stuck.contains(operation.kind())) {
             released.join();
           }
         });
@@ -326,7 +324,7 @@ class SearchKnobEffectTest {
         await("a record", () -> log.appendedLsn() > lsn);
         Thread.sleep(5);
       }
-      if (effect.stuck == NOTHING) {
+      if (effect.stuck.isEmpty()) {
         awaitWriters();
       }
     }
