@@ -67,7 +67,9 @@ class ReprintTest {
     String ending = Files.readString(RELEASED.resolve("expected", kind, "terminal.txt"));
     Document again = Printout.read(RELEASED.resolve("runs", kind), false).document();
     String text = again.render(TableStyle.plain().withWidth(80));
-    assertTrue(text.startsWith(ending.replaceAll("(?m)^\\w+: RUN.*\n", "")), text);
+    // What the command says about its files is not reprinted: a run may have been moved since.
+    String aboutFiles = "(?m)^\\w+: RUN.*\n|\nConfigure (?s:.*)--tuned RUN/tuned.yaml\n";
+    assertTrue(text.startsWith(ending.replaceAll(aboutFiles, "")), text);
   }
 
   @Test

@@ -148,7 +148,7 @@ public record Printout(String name, Document document, List<?> rows) {
     Document text = ending(view.run());
     List<?> rows = view.observations().stream().map(LoadRow::of).toList();
     if (view.tuned().isPresent()) {
-      text.apart(TuneText.document(view.tuned().get()))
+      text.apart(view.tuned().map(verbose ? TuneText::document : TuneText::brief).get())
           .apart(sections.section(RunSections.Topic.BACKGROUND, verbose));
       rows = view.tuned().get().settings();
     } else if (sections.isOffered() && view.run().profileName().equals("tune")) {
