@@ -13,6 +13,7 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.SyncPath;
 import org.ackmark.bench.machine.SyncWitness;
 import org.ackmark.bench.machine.probe.Floor;
+import org.ackmark.bench.machine.probe.TrialFiles;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
@@ -25,28 +26,33 @@ import org.ackmark.wal.io.PosixDisk;
  * @param intercepted whether something answers this process's syncs in place of the kernel
  */
 record FlushTrial(long medianNs, Optional<SyncWitness> witness, boolean intercepted) {
-  private static final String FILE_NAME = ".ackmark-flush-trial";
+  private static final String FILE_PREFIX = ".ackmark-flush-trial";
   private static final int TIMED_SYNCS = 60;
   private static final int SIZE_BYTES = 4096;
   private static final long FILE_BYTES = 1 << 20;
 
   /** Writes and deletes a file of 1 MiB. Throws an IOException if a write or a sync fails. */
   static FlushTrial run(MeasuredDirectory directory, KernelFiles files) throws IOException {
-    try (Floor floor = open(directory)) {
+    String name = TrialFiles.newName(directory.path(), FILE_PREFIX);
+    try (Floor floor = open(directory, name)) {
       LatencyHistogram times = new LatencyHistogram();
       for (int i = 0; i < TIMED_SYNCS; i++) {
         floor.slice(0, times); // a slice writes at least once
       }
       return new FlushTrial(
           times.nsOfShare(0.5),
-          witness(directory.path().resolve(FILE_NAME), files),
+          witness(directory.path().resolve(name), files),
           syncsNullDevice(true) || syncsNullDevice(false));
     }
   }
 
   static Floor open(MeasuredDirectory directory) throws IOException {
+    return open(directory, TrialFiles.newName(directory.path(), FILE_PREFIX));
+  }
+
+  private static Floor open(MeasuredDirectory directory, String name) throws IOException {
     return Floor.open(
-        new PosixDisk(directory.path()), FILE_NAME, FileMethod.FDATASYNC, SIZE_BYTES, FILE_BYTES);
+        new PosixDisk(directory.path()), name, FileMethod.FDATASYNC, SIZE_BYTES, FILE_BYTES);
   }
 
   /**

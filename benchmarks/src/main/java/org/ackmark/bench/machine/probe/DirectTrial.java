@@ -24,7 +24,7 @@ import org.ackmark.wal.io.PosixDisk;
  * also accepts it since Linux 6.6.
  */
 public final class DirectTrial {
-  private static final String FILE_NAME = ".ackmark-direct-trial";
+  private static final String FILE_PREFIX = ".ackmark-direct-trial";
 
   private DirectTrial() {}
 
@@ -34,14 +34,14 @@ public final class DirectTrial {
    */
   public static Optional<String> refusal(Path directory) throws IOException {
     Disk disk = new PosixDisk(directory);
-    ZeroedFile.delete(disk, FILE_NAME);
-    try (LogFile file = disk.create(FILE_NAME, FileMethod.DIRECT)) {
+    String name = TrialFiles.newName(directory, FILE_PREFIX);
+    try (LogFile file = disk.create(name, FileMethod.DIRECT)) {
       write(file, disk.blockBytes());
       return Optional.empty();
     } catch (InvalidArgumentException e) {
       return Optional.of(e.getMessage());
     } finally {
-      ZeroedFile.delete(disk, FILE_NAME); // open(2) creates the file before it refuses the flag
+      ZeroedFile.delete(disk, name); // open(2) creates the file before it refuses the flag
     }
   }
 
@@ -57,23 +57,23 @@ public final class DirectTrial {
       return isCachedByZfs(KernelFiles.live().sys("module/zfs/version").orElse(""));
     }
     Disk disk = new PosixDisk(directory);
-    ZeroedFile.delete(disk, FILE_NAME);
+    String name = TrialFiles.newName(directory, FILE_PREFIX);
     try (Arena arena = Arena.ofConfined();
-        LogFile buffered = disk.create(FILE_NAME, FileMethod.FDATASYNC);
-        FileChannel channel = FileChannel.open(directory.resolve(FILE_NAME))) {
+        LogFile buffered = disk.create(name, FileMethod.FDATASYNC);
+        FileChannel channel = FileChannel.open(directory.resolve(name))) {
       int blockBytes = disk.blockBytes();
       write(buffered, blockBytes);
       buffered.sync(); // a dirty page would stay
       MemorySegment page = channel.map(MapMode.READ_ONLY, 0, blockBytes, arena);
       page.get(ValueLayout.JAVA_BYTE, 0);
-      try (LogFile direct = disk.open(FILE_NAME, FileMethod.DIRECT)) {
+      try (LogFile direct = disk.open(name, FileMethod.DIRECT)) {
         write(direct, blockBytes);
       }
       return page.isLoaded();
     } catch (InvalidArgumentException e) {
       return false;
     } finally {
-      ZeroedFile.delete(disk, FILE_NAME);
+      ZeroedFile.delete(disk, name);
     }
   }
 
