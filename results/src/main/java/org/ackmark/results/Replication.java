@@ -106,6 +106,11 @@ public record Replication(
         .orElse("");
   }
 
+  /** Returns what is emulated on the links between replicas; empty if nothing is. */
+  public static String linkOf(Point point) {
+    return links(point).replaceFirst("^, ", "");
+  }
+
   private static String links(Point point) {
     Map<String, Object> values = point.params().values();
     return (values.get(DELAY) instanceof Long ns ? ", delay " + Quantities.exactTime(ns) : "")

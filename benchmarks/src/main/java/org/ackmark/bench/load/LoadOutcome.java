@@ -32,7 +32,8 @@ record LoadOutcome(
   }
 
   List<Objective> objectives() {
-    return variants.stream().flatMap(variant -> variant.objective(name(variant)).stream()).toList();
+    boolean sizes = plan.recordSizes().size() > 1;
+    return variants.stream().flatMap(it -> it.objective(name(it), sizes).stream()).toList();
   }
 
   String name(VariantOutcome variant) {

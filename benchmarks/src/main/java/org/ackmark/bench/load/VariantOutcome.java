@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.UsualConditions;
@@ -157,10 +158,10 @@ record VariantOutcome(
   }
 
   /** Returns the answer, whose sentence calls the log by this name. */
-  Optional<Objective> objective(String name) {
+  Optional<Objective> objective(String name, boolean severalSizes) {
     return slo.map(bounds ->
         new Objective(
-            subject.label(),
+            subject.label() + (severalSizes ? " " + Quantity.ofBytes(recordBytes()) : ""),
             bounds.toString(),
             outcome(),
             judged().passed() ? foundPerSecond.getAsLong() : null,

@@ -52,7 +52,7 @@ class VariantOutcomeTest {
     LogSpec log = LogSpec.of(WalOptions.of(Variant.GROUP));
     return new VariantOutcome(
             log, 0, List.of(trials), Optional.of(Slo.parse("max<500ms")), found, syncs)
-        .objective("group")
+        .objective("group", false)
         .orElseThrow()
         .outcome();
   }
@@ -122,6 +122,7 @@ class VariantOutcomeTest {
             Optional.empty());
 
     assertEquals(expected, outcome.outcome());
-    assertEquals(expected != Outcome.MET, outcome.objective("group").toString().contains("2500 s"));
+    assertEquals(
+        expected != Outcome.MET, outcome.objective("group", false).toString().contains("2500 s"));
   }
 }

@@ -56,6 +56,17 @@ public final class OpenLoadTable {
               .orElse(null));
     }
 
+    /** The commits of the fastest row may wait for their group, but that is what makes it fast. */
+    boolean hasNamedBottleneck() {
+      Limit limit = row.summary().limit();
+      return limit != null
+          && switch (limit.cause()) {
+            case NONE, UNKNOWN -> false;
+            case QUEUE -> !row.sustained() || !row.equals(ranking.rows().getFirst());
+            default -> true;
+          };
+    }
+
     /** Returns the reason for its mark, and how many blocks have that mark. */
     String why() {
       List<Observation> marked =
@@ -154,10 +165,7 @@ public final class OpenLoadTable {
 
   private static Document bottlenecks(List<Line> lines) {
     Function<Line, Limit> limit = it -> it.row.summary().limit();
-    List<Line> limited =
-        lines.stream()
-            .filter(it -> limit.apply(it) != null && limit.apply(it).cause() != Limit.Cause.NONE)
-            .toList();
+    List<Line> limited = lines.stream().filter(Line::hasNamedBottleneck).toList();
     Document text = new Document();
     Groups.by(limited, limit.andThen(it -> Phrases.joined(" ", it.words() + ".", it.advice())))
         .forEach((cause, own) ->

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
 import org.ackmark.results.text.Phrases;
 
 /**
@@ -41,7 +42,7 @@ public record LoadNames(JsonNode profile, List<Point> points) {
         point.shards() == 1 ? "" : "on " + point.shards() + " shards");
   }
 
-  /** Returns the values of the varied settings, and the record size if there are several. */
+  /** Returns the values of the varied settings, and the record size and link if they differ. */
   public Map<String, String> settings(Point point) {
     Map<String, String> values = new LinkedHashMap<>();
     for (var it : profile.path(VARIED).path(point.variant()).path("settings").properties()) {
@@ -50,6 +51,10 @@ public record LoadNames(JsonNode profile, List<Point> points) {
     }
     if (points.stream().anyMatch(it -> it.recordBytes() != point.recordBytes())) {
       values.put("record", Quantities.size(point.recordBytes()));
+    }
+    if (points.stream().map(Replication::linkOf).distinct().count() > 1) {
+      String link = Replication.linkOf(point);
+      values.put("link", link.isEmpty() ? "unchanged" : link);
     }
     return values;
   }

@@ -96,7 +96,8 @@ public record LoadRanking(List<Row> rows, LoadNames names) {
   /** Returns a row's p99 relative to that of the first row; empty without an interval. */
   public Optional<PairedRatio> ratio(Row row) {
     return PairedRatio.of(row.p99NsByBlock(), rows.getFirst().p99NsByBlock())
-        .filter(ratio -> ratio.low() != null && row.sustained());
+        .filter(ratio -> ratio.low() != null && row.sustained())
+        .filter(_ -> row.summary.trusted() && rows.getFirst().summary.trusted());
   }
 
   /** Returns the offered rate, such as {@code 5,000/s}. */
@@ -136,9 +137,12 @@ public record LoadRanking(List<Row> rows, LoadNames names) {
 
   private String clause(Row row) {
     if (!row.sustained()) {
-      return row.summary.worst() == Status.MISSED
-          ? "the rate is too high for ROWS"
-          : "there is no result for ROWS";
+      long missed = row.blocks.stream().filter(it -> it.status() == Status.MISSED).count();
+      return row.summary.worst() != Status.MISSED
+          ? "there is no result for ROWS"
+          : 2 * missed > row.blocks.size()
+              ? "the rate is too high for ROWS"
+              : "ROWS missed the rate in %s of %s blocks".formatted(missed, row.blocks.size());
     }
     if (row.p99Ns() == null) {
       return "there are too few commits for a p99 of ROWS";

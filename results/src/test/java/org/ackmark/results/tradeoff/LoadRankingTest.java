@@ -7,14 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
+import org.ackmark.results.Replication;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.answer.LoadCurve;
 import org.ackmark.results.table.OpenLoadTable;
@@ -93,12 +96,52 @@ class LoadRankingTest {
   }
 
   @Test
+  void shouldClaimNothingIfAllBlocksOfARowWereDisturbed() {
+    measured("group", 1, 1, 1, 1);
+    for (int i = 0; i < 4; i++) {
+      all.add(block("sync", 50).ok().disturbed("busy"));
+    }
+    assertTrue(sentence().contains("too noisy"), sentence());
+  }
+
+  @Test
+  void shouldSayThatARateIsTooHighIfMostBlocksMissIt() {
+    measured("group", 9, 9, 9);
+    measured("sync", 1);
+    all.add(block("sync", 1).missed("missed its rate"));
+    all.add(block("sync", 1).missed("missed its rate"));
+    assertTrue(sentence().endsWith("the rate is too high for sync."), sentence());
+  }
+
+  @Test
+  void shouldTellRowsApartThatDifferOnlyInTheirLink() {
+    Point near = block("group", 1).ok().point();
+    Map<String, Object> delayed = new HashMap<>(near.params().values());
+    delayed.put(Replication.DELAY, 2_000_000L);
+    Point far = near.with(Parameters.of(delayed));
+    LoadNames names = new LoadNames(new JsonMapper().valueToTree(PLAN), List.of(near, far));
+    assertEquals("group (link unchanged)", names.of(near));
+    assertEquals("group (link delay 2 ms)", names.of(far));
+  }
+
+  @Test
+  void shouldNotAdviseAgainstTheDelayOfTheFastestRow() {
+    Limit queue = new Limit(Limit.Cause.QUEUE, "Commits queued.", "Lower the delay.");
+    all.add(block("group-1ms", 1).limit(queue).ok());
+    all.add(block("sync", 9).limit(queue).ok());
+    String table = OpenLoadTable.document(names(), all).render(TableStyle.plain());
+    assertTrue(table.contains("Bottleneck of sync at"), table);
+    assertFalse(table.contains("Bottleneck of group"), table);
+  }
+
+  @Test
   void shouldNotRankALogFirstThatMissedItsRateInOneBlock() {
     measured("group", 9, 9, 9, 9);
     measured("sync", 1, 1, 1);
     all.add(block("sync", 1).missed("missed its rate"));
     assertEquals(
-        "At 5,000/s, group has a p99 of 9.00 ms; the rate is too high for sync.", sentence());
+        "At 5,000/s, group has a p99 of 9.00 ms; sync missed the rate in 1 of 4 blocks.",
+        sentence());
     String table = OpenLoadTable.document(names(), all).render(TableStyle.plain().withWidth(80));
     assertTrue(table.contains("< sync at 5,000/s, in 1 of 4 blocks: missed its rate"), table);
     table.lines().forEach(line -> assertTrue(line.length() <= 80, line));
