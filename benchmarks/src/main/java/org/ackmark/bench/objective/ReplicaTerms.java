@@ -247,9 +247,9 @@ public record ReplicaTerms(
               .formatted(n));
     } else if (placement != Placement.HOSTS && n > 1) {
       notes.add(
-          "All %s replicas shared this disk. The results rank the settings, but do not predict performance on"
+          "All %s replicas shared this disk. That ranks the settings, but does not predict the times"
                   .formatted(n)
-              + " separate machines. Use --hosts to measure separate machines.");
+              + " on separate machines; measure those with --hosts.");
     }
     boolean synced = replication.quorum().level() == Level.SYNCED;
     if (failures == Failures.ZONE && !synced) {

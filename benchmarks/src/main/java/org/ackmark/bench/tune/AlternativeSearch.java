@@ -59,8 +59,9 @@ final class AlternativeSearch {
   private void search() throws IOException, InterruptedException {
     Optional<Candidate> helped = Optional.empty();
     for (int i = 0; i < tuners.size(); i++) {
+      Optional<Candidate> model = helped;
       trials.shareSearch(
-          tuners.size(), tuners.subList(i, tuners.size()).stream().map(Tuner::start).toList());
+          tuners.size(), tuners.stream().skip(i).map(it -> it.start(model)).toList());
       tuners.get(i).search(helped);
       helped = Optional.of(tuners.get(i).leader().candidate());
     }

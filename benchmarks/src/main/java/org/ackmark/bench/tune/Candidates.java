@@ -141,6 +141,16 @@ record Candidates(
     return tried.stream().min(Comparator.comparingInt(Candidates::rank)).orElseThrow();
   }
 
+  /** Returns the setting that is most like one of another quorum or number of shards. */
+  Candidate like(Candidate model) {
+    return space.like(
+        tried.stream()
+            .filter(it -> !it.inUse() && it.log().name().equals(model.log().name()))
+            .min(Comparator.comparingInt(Candidates::rank))
+            .orElseGet(this::likeliest),
+        model);
+  }
+
   /** Third-party logs come after the variants, those that do not wait for a sync first. */
   private static int rank(Candidate candidate) {
     return candidate.isForeign()

@@ -62,12 +62,11 @@ final class KnobSearch {
   /**
    * Returns the finalists, the best first. Adds every other setting to {@code ruledOut}.
    *
-   * @param helped the best setting of another quorum or number of shards
+   * @param start the setting to try first
    */
-  List<Finalist> among(Candidates candidates, Optional<Candidate> helped, List<RuledOut> ruledOut)
+  List<Finalist> among(Candidates candidates, Candidate start, List<RuledOut> ruledOut)
       throws IOException, InterruptedException {
     Candidate first = candidates.likeliest();
-    Candidate start = helped.map(model -> space.like(first, model)).orElse(first);
     Set<Candidate> untried = new LinkedHashSet<>(List.of(start));
     untried.addAll(candidates.tried());
     List<RuledOut> skipped = new ArrayList<>();
@@ -77,13 +76,15 @@ final class KnobSearch {
           tryOnce(named);
         }
       }
-      sweep(start, space.knobs(first));
+      sweep(start, space.knobs(start));
       for (int i = 0; i < FIRST_ROUNDS; i++) {
         round(probes(leader()));
       }
       untried.removeAll(table.tried());
-      tryOthers(untried, space.knobs(first), skipped);
+      tryOthers(untried, space.knobs(start), skipped);
       refine();
+    } else {
+      space.knobs(start).forEach(knob -> space.coarse(start, knob).forEach(table::skip));
     }
     List<Candidate> order = new ArrayList<>(table.ranking());
     simplerRival(order)
@@ -134,11 +135,15 @@ final class KnobSearch {
     for (SearchKnob knob : knobs) {
       Candidate from = best;
       for (Candidate each : inOrder(from, knob)) {
-        if (canWin(each) && tryOnce(each)) {
-          if (isShorter(each, from) && table.score(each) > table.score(best) + FAILING) {
-            break; // a still shorter delay syncs even more often
-          }
-          best = table.score(each) < table.score(best) - FLAT ? each : best;
+        if (!canWin(each)) {
+          continue;
+        }
+        if (!tryOnce(each)) {
+          table.skip(each);
+        } else if (isShorter(each, from) && table.score(each) > table.score(best) + FAILING) {
+          break; // a still shorter delay syncs even more often
+        } else if (table.score(each) < table.score(best) - FLAT) {
+          best = each;
         }
       }
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Quartiles;
 
@@ -41,6 +41,7 @@ final class TrialTable {
   private final Map<Candidate, List<LoadTestResult>> trials = new LinkedHashMap<>();
   private final Map<Candidate, Map<SearchKnob, List<Candidate>>> curves = new HashMap<>();
   private final Map<Candidate, Integer> changes = new HashMap<>();
+  private final List<Candidate> skipped = new ArrayList<>();
 
   TrialTable(SearchSpace space) {
     this.space = space;
@@ -59,12 +60,19 @@ final class TrialTable {
     return trials.getOrDefault(candidate, List.of());
   }
 
-  /** Returns whether a search at a given rate could have tried a delay, but has tried none. */
-  boolean lacksDelays(Candidate candidate) {
-    return space.requirement().ratePerSecond().isPresent()
-        && space.knobs(candidate).contains(SearchKnob.DELAY)
-        && Stream.concat(Stream.of(candidate), tried().stream())
-            .allMatch(it -> it.isForeign() || it.options().groupDelayNs() == 0);
+  /** Records a setting of the first sweep for which there was no time. */
+  void skip(Candidate candidate) {
+    skipped.add(candidate);
+  }
+
+  /** Returns the delays that the time limit has kept the search from reaching. */
+  LongStream unreachedDelaysNs() {
+    long reachedNs = tried().stream().mapToLong(TrialTable::delayNs).max().orElse(0);
+    return skipped.stream().mapToLong(TrialTable::delayNs).filter(ns -> ns > reachedNs);
+  }
+
+  private static long delayNs(Candidate candidate) {
+    return candidate.isForeign() ? 0 : candidate.options().groupDelayNs();
   }
 
   /** Returns the settings that were tried, the best first. */

@@ -49,8 +49,8 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
           case INCONCLUSIVE -> openAnswer(setting);
           case NOT_MET ->
               tuning.delayMayHelp()
-                  ? "The machine paused, and the search did not try fewer syncs. Try again with a"
-                      + " larger --time."
+                  ? "The search had no time to try fewer syncs (a longer group commit delay). Try"
+                      + " again with a larger --time."
                   : null;
         };
     return new Alternative(
@@ -90,9 +90,9 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
         .settle(settle)
         .curves(new CurveRecords(tuning.trials(), tuning.best().candidate()).all())
         .skippedKnobs(space.skippedKnobs())
-        .diagnoses(diagnoses(tuning))
         .baseline(baseline(tuning).orElse(null))
-        .build();
+        .build()
+        .plusDiagnoses(diagnoses(tuning));
   }
 
   /** Returns the answer to a requirement that the device floor rules out. */

@@ -42,9 +42,13 @@ final class Tuner {
         throws IOException, InterruptedException;
   }
 
-  /** Returns the setting with which its search begins, unless another has helped elsewhere. */
-  Candidate start() {
-    return candidates.likeliest();
+  /**
+   * Returns the setting with which its search begins.
+   *
+   * @param helped the best setting of another quorum or number of shards
+   */
+  Candidate start(Optional<Candidate> helped) {
+    return helped.map(candidates::like).orElseGet(candidates::likeliest);
   }
 
   /** Chooses the finalists by short load tests; blocks meanwhile. */
@@ -133,7 +137,7 @@ final class Tuner {
       throws IOException, InterruptedException {
     long ratePerSecond = requirement.ratePerSecond().orElseThrow();
     return new KnobSearch(candidates.space(), trials, table, ratePerSecond)
-        .among(candidates, helped, ruledOut);
+        .among(candidates, start(helped), ruledOut);
   }
 
   /** Raises the rates of all settings, then refines the winner's knobs at the rate it reached. */

@@ -3,7 +3,6 @@ package org.ackmark.bench.tune;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 
@@ -35,13 +34,19 @@ record TuningResult(
     return delayMayHelp() ? Outcome.INCONCLUSIVE : best.outcome();
   }
 
-  /** Returns whether pauses caused a miss at a given rate, and the search has tried no delay. */
+  /**
+   * Returns whether the objective is missed, but the search had no time for a delay that might meet
+   * it. A delay lowers the median only if the log does not keep up without it.
+   */
   boolean delayMayHelp() {
-    long paused =
-        best.blocks().stream().filter(it -> it.interference() == Interference.PAUSES).count();
     return best.outcome() == Outcome.NOT_MET
-        && 2 * paused > best.blocks().size()
-        && best.terms().allMatch(term -> term.allows(best.ns(Slo.Statistic.P50)))
-        && trials.lacksDelays(best.candidate());
+        && best.brokenPromise() == null
+        && best.failure().isEmpty()
+        && (best.held() != Outcome.MET || isWithinLimits(best.ns(Slo.Statistic.P50)))
+        && trials.unreachedDelaysNs().anyMatch(this::isWithinLimits);
+  }
+
+  private boolean isWithinLimits(long ns) {
+    return best.terms().allMatch(term -> term.allows(ns));
   }
 }

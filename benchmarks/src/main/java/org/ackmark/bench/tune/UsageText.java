@@ -7,6 +7,7 @@ import org.ackmark.bench.input.Label;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.profile.KnobTexts;
 import org.ackmark.bench.replicas.spec.Replication;
+import org.ackmark.results.Breakdown;
 import org.ackmark.results.Run;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Shell;
@@ -31,12 +32,18 @@ final class UsageText {
     return text.paragraph(
             "To measure it again, add any other options of your load, such as --dir, to:")
         .line(
-            "    ackmark load --rate %s/s --record-bytes %s%s \\"
+            "    ackmark load --rate %s/s %s%s \\"
                 .formatted(
                     best.ratePerSecond(),
-                    Quantity.ofBytes(run.profile().path("recordBytes").asLong()),
+                    records(run),
                     result.storeKeys() != null ? " --store" : ""))
         .line("        --tuned " + Shell.word(file));
+  }
+
+  private static String records(Run run) {
+    return run.profile().has(Breakdown.SIZES)
+        ? "--record-sizes " + Shell.word(run.profile().path(Breakdown.SIZES).asText())
+        : "--record-bytes " + Quantity.ofBytes(run.profile().path("recordBytes").asLong());
   }
 
   private static String settings(WalOptions options) {

@@ -85,6 +85,15 @@ class AlternativeSearchTest {
   }
 
   @Test
+  void shouldBeginWithTheVariantThatHelpedAnotherQuorum() throws Exception {
+    machine.model(options -> options.variant() == Variant.GROUP ? 3e6 : 1e6);
+    tune("p99<50ms,10k/s", 30);
+    Candidate first =
+        machine.searched.stream().filter(it -> it.log().replicas() == 3).toList().getFirst();
+    assertTrue(first.options().variant() != Variant.GROUP, first::title);
+  }
+
+  @Test
   void shouldKeepTheDefaultSiblingsWhereTheyDoAsWell() throws Exception {
     machine.model(options -> pausingHost(SearchKnob.SIBLINGS.with(options, 0)));
     WalOptions best = tune("p99<5ms,10k/s", 10).best().candidate().options();

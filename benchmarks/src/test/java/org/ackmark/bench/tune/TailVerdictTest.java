@@ -161,9 +161,14 @@ class TailVerdictTest {
   }
 
   @Test
-  void shouldNotSayNoBecauseOfPausesBeforeADelayWasTried() {
-    TuneResult result = tune(P99, 60, 900 * MS, _ -> stalled(3, Interference.PAUSES));
-    assertAnswer(Outcome.INCONCLUSIVE, "did not try fewer syncs", result);
+  void shouldNotSayNoBeforeTheDelaysWereTried() {
+    for (Interference cause : new Interference[] {Interference.PAUSES, null}) {
+      for (long seconds : new long[] {60, 85}) {
+        TuneResult result = tune(P99, seconds, 900 * MS, _ -> stalled(3, cause));
+        assertAnswer(Outcome.INCONCLUSIVE, "no time to try fewer syncs", result);
+      }
+      assertEquals(Outcome.NOT_MET, tune(P99, 300, 900 * MS, _ -> stalled(3, cause)).outcome());
+    }
   }
 
   @Test

@@ -16,7 +16,7 @@ import org.ackmark.results.table.WorkingVariants;
 import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
-import org.ackmark.results.tune.TuneWords;
+import org.ackmark.results.tune.TuneText;
 
 /**
  * Renders the opening of the HTML report: the benchmark run's recommendations or its main finding.
@@ -33,12 +33,15 @@ final class AnswerSection {
       return opening.add(HtmlText.of(WorkingVariants.document(run.observations())));
     }
     new RunNotes(run).alarms().forEach(said -> opening.add(Html.text("p", "alarm", said)));
+    objectives(run).forEach(said -> opening.add(Html.text("p", "found", Wrapping.unbroken(said))));
     run.tuned()
         .ifPresent(it ->
-            new TuneWords(it)
-                .alternatives()
-                .forEach(said -> opening.add(Html.text("p", Wrapping.unbroken(said)))));
-    objectives(run).forEach(said -> opening.add(Html.text("p", "found", Wrapping.unbroken(said))));
+            opening
+                .add(HtmlText.of(TuneText.evidence(it)))
+                .add(
+                    Html.folded(
+                        "Diagnoses and other settings",
+                        Element.of("div").add(HtmlText.of(TuneText.details(it))))));
     content
         .overridden()
         .forEach(said -> opening.add(Html.text("p", "alarm", Wrapping.unbroken(said))));

@@ -35,7 +35,7 @@ import org.ackmark.results.tune.TunedSetting.Place;
  *     several. Since 1.8
  * @param baseline the setting in use, or else the default, under the load of the best; absent if it
  *     is the best, or was not measured so. Since 1.9, like the next field
- * @param diagnoses what limited the best setting, and details of its tests; earlier among the notes
+ * @param diagnoses those notes that say what limited the best setting, or give details of its tests
  */
 @RecordBuilder
 public record TuneResult(
@@ -79,10 +79,11 @@ public record TuneResult(
     return withNotes(Stream.concat(notes.stream(), more.stream()).toList());
   }
 
-  /** Returns a copy with more diagnoses after its own. */
+  /** Returns a copy with more notes, which count as diagnoses. */
   public TuneResult plusDiagnoses(List<String> more) {
-    return withDiagnoses(
-        diagnoses == null ? more : Stream.concat(diagnoses.stream(), more.stream()).toList());
+    return plusNotes(more)
+        .withDiagnoses(
+            diagnoses == null ? more : Stream.concat(diagnoses.stream(), more.stream()).toList());
   }
 
   /** Replaces the run's {@code tune.json} atomically and syncs it. */

@@ -21,8 +21,12 @@ public final class TuneText {
 
   /** Returns the answer, what it gains, and the verdict of each quorum or number of shards. */
   public static Document brief(TuneResult result) {
-    TuneWords words = new TuneWords(result);
-    Document text = new Document(INDENT).strong(words.answer());
+    return new Document(INDENT).strong(new TuneWords(result).answer()).add(evidence(result));
+  }
+
+  /** Returns the {@link #brief} text without the answer. */
+  public static Document evidence(TuneResult result) {
+    Document text = new Document(INDENT);
     if (result.baseline() != null && result.best().p99Ns() != null) {
       text.space().table(beside(result.best(), result.baseline()));
     }
@@ -30,7 +34,7 @@ public final class TuneText {
       text.space().table(verdicts(result.alternatives()));
     }
     text.space();
-    words.notes().forEach(text::paragraph);
+    new TuneWords(result).notes().forEach(text::paragraph);
     return text;
   }
 
@@ -79,10 +83,14 @@ public final class TuneText {
     return ns == null ? "" : Quantities.time(ns);
   }
 
-  /** Returns the {@link #brief} text, the diagnoses, and the reasons against the other settings. */
   public static Document document(TuneResult result) {
+    return brief(result).add(details(result));
+  }
+
+  /** Returns the diagnoses, and the reasons against the other settings. */
+  public static Document details(TuneResult result) {
     TuneWords words = new TuneWords(result);
-    Document text = brief(result);
+    Document text = new Document(INDENT);
     words.diagnoses().forEach(text::paragraph);
     words.alternatives().forEach(text::paragraph);
     List<TunedSetting> others =

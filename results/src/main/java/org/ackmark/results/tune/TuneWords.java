@@ -5,14 +5,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.tune.TunedSetting.Time;
 
 /** Formats a tuning result as sentences for both the terminal and the HTML report. Immutable. */
 public record TuneWords(TuneResult result) {
+  private static final Pattern QUORUM = Pattern.compile(" on (\\d+)/(\\d+)/(\\d+) (\\w+)");
 
   public String answer() {
     TunedSetting best = result.best();
@@ -20,9 +22,7 @@ public record TuneWords(TuneResult result) {
       case MET ->
           "%s%s: %s%s; when %s it %s (%s)."
               .formatted(
-                  best.inUse()
-                      ? "Keep the setting in use, " + best.setting()
-                      : "Take " + best.setting(),
+                  best.inUse() ? "Keep the setting in use, " + title(best) : "Take " + title(best),
                   subject(),
                   measurements(best),
                   margin(best),
@@ -35,33 +35,32 @@ public record TuneWords(TuneResult result) {
                   best.lossKnown());
       case NOT_MET ->
           "No setting meets %s here; %s comes nearest: %s."
-              .formatted(asked(), best.setting(), reason(best));
+              .formatted(asked(), title(best), reason(best));
       case INCONCLUSIVE ->
           "Inconclusive: the tests did not show that a setting meets %s. The best unverified setting is %s: %s."
-              .formatted(asked(), best.setting(), measurements(best));
+              .formatted(asked(), title(best), measurements(best));
     };
   }
 
-  /** Returns a sentence for each of several alternatives, and advice on those that are open. */
-  public List<String> alternatives() {
-    if (result.alternatives() == null) {
-      return List.of();
-    }
-    List<String> lines = new ArrayList<>();
-    result
-        .alternatives()
-        .forEach(it ->
-            lines.add(
+  /** Returns the name of a setting, with a usual quorum in the words of other commands. */
+  private static String title(TunedSetting setting) {
+    return QUORUM
+        .matcher(setting.setting())
+        .replaceFirst(it -> {
+          int[] nrw = IntStream.of(1, 2, 3).map(i -> Integer.parseInt(it.group(i))).toArray();
+          return nrw[1] + nrw[2] == nrw[0] + 1 ? " on $3 of $1 replicas ($4)" : "$0";
+        });
+  }
+
+  /** Returns a sentence for each of several alternatives. */
+  List<String> alternatives() {
+    return result.alternatives() == null
+        ? List.of()
+        : result.alternatives().stream()
+            .map(it ->
                 "%s with %s: %s."
-                    .formatted(
-                        it.clause(), withoutAlternative(it.setting()), reason(it.setting()))));
-    result.alternatives().stream()
-        .map(Alternative::settle)
-        .filter(Objects::nonNull)
-        .distinct()
-        .filter(it -> !it.equals(result.settle()))
-        .forEach(lines::add);
-    return lines;
+                    .formatted(it.clause(), withoutAlternative(it.setting()), reason(it.setting())))
+            .toList();
   }
 
   /** Returns the name of a setting without its quorum or shards. */
@@ -77,16 +76,10 @@ public record TuneWords(TuneResult result) {
             .collect(Collectors.joining(" and "));
     String with = subject() + (times.isEmpty() ? "" : ", with " + times);
     return switch (result.outcome()) {
-      case MET -> best.setting() + " meets the requirement" + with;
-      case NOT_MET ->
-          "No setting meets the requirement; " + best.setting() + " comes nearest" + with;
-      case INCONCLUSIVE -> "Inconclusive; " + best.setting() + " comes nearest" + with;
+      case MET -> title(best) + " meets the requirement" + with;
+      case NOT_MET -> "No setting meets the requirement; " + title(best) + " comes nearest" + with;
+      case INCONCLUSIVE -> "Inconclusive; " + title(best) + " comes nearest" + with;
     };
-  }
-
-  /** Returns the diagnoses, and then the {@link #notes}. */
-  public List<String> remarks() {
-    return Stream.concat(diagnoses().stream(), notes().stream()).toList();
   }
 
   List<String> diagnoses() {
@@ -96,8 +89,15 @@ public record TuneWords(TuneResult result) {
   /** Returns what else the user must know or can do, one sentence each. */
   List<String> notes() {
     List<String> remarks = new ArrayList<>(result.notes());
+    remarks.removeAll(diagnoses());
     if (result.settle() != null) {
       remarks.add(result.settle());
+    }
+    for (Alternative open :
+        Objects.requireNonNullElse(result.alternatives(), List.<Alternative>of())) {
+      if (open.settle() != null && !open.settle().equals(result.settle())) {
+        remarks.add(open.name() + ": " + open.settle());
+      }
     }
     result
         .looser()
