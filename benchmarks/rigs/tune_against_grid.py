@@ -2,8 +2,8 @@
 """Checks the recommendation of `ackmark tune` against an exhaustive search.
 
 It tunes a store, and measures every group variant with every delay in four interleaved blocks. The best of that grid
-may have been lucky, so it and the recommendation are then measured again, alternately and in fresh JVMs. Exits with 1
-if the median ratio of their p99 exceeds 1.25. Takes about 12 minutes, or 20 with replicas, on an idle machine.
+may have been lucky, so it and the recommendation are then measured again, interleaved, eight times each. Exits with 1
+if the ratio of their median p99 exceeds 1.25. Takes about 12 minutes, or 18 with replicas, on an idle machine.
 """
 
 import argparse
@@ -13,19 +13,43 @@ import statistics
 import subprocess
 import sys
 import tempfile
+from typing import Any, NamedTuple
 
 ACKMARK = pathlib.Path(__file__).resolve().parents[2] / "ackmark"
 VARIANTS = ("mmap-group", "group-direct", "group")  # the last is a prefix of the second
 MAX_RATIO = 1.25
-PAIRS = 4
+WINDOW = "1500ms"
+
+
+class Setting(NamedTuple):
+    variant: str
+    delay_ns: int
+    siblings: int
+    preallocation: str
+
+    @staticmethod
+    def of(label: str, knobs: dict[str, Any]) -> "Setting":
+        return Setting(next(it for it in VARIANTS if label.startswith(it)), int(knobs["groupDelayNs"]),
+                       int(knobs["groupSiblings"]), knobs["preallocation"].lower())
+
+    def __str__(self) -> str:
+        return (f"{self.variant}, delay {self.delay_ns / 1e6:g} ms, siblings {self.siblings}"
+                + ("" if self.preallocation == "recycled" else f", {self.preallocation}"))
+
+
+def combinations(*settings: Setting) -> list[str]:
+    """Returns the options that measure these settings in one run, and all other combinations of their values."""
+    variants, delays, siblings, preallocations = (sorted(set(map(str, values))) for values in zip(*settings))
+    return ["--variant", ",".join(variants), "-p", "group.maxDelay=" + ",".join(ns + "ns" for ns in delays),
+            "-p", "group.siblings=" + ",".join(siblings), "-p", "log.preallocation=" + ",".join(preallocations)]
 
 
 class Runs:
     """Runs commands with the same load, each into a directory of its own."""
 
-    def __init__(self, scratch: pathlib.Path, rate: str) -> None:
+    def __init__(self, scratch: pathlib.Path, load: list[str]) -> None:
         self.scratch = scratch
-        self.load = ["--store", "--rate", rate, "--allow-busy", "--dir", str(scratch / "data")]
+        self.load = ["--store", "--allow-busy", "--dir", str(scratch / "data"), *load]
         self.count = 0
 
     def run(self, command: str, options: list[str], codes: tuple[int, ...]) -> pathlib.Path:
@@ -37,16 +61,15 @@ class Runs:
             sys.exit(f"ackmark {command} ended with {ended.returncode}")
         return out
 
-    def p99s(self, options: list[str]) -> dict[tuple[str, int], float]:
-        """Returns the median p99 in ms by variant and delay. A setting may miss its rate, which gives code 5."""
-        blocks: dict[tuple[str, int], list[float]] = {}
-        lines = (self.run("load", options, (0, 5)) / "observations.jsonl").read_text(encoding="utf-8").splitlines()
-        for row in map(json.loads, lines):
+    def p99s(self, options: list[str]) -> dict[Setting, list[float]]:
+        """Returns the p99 of each measurement in ms, disturbed or not. A missed rate gives code 5."""
+        blocks: dict[Setting, list[float]] = {}
+        out = self.run("load", ["--time", WINDOW, *options], (0, 5))
+        for row in map(json.loads, (out / "observations.jsonl").read_text(encoding="utf-8").splitlines()):
             if "responseP99Ns" in row.get("metrics", {}):
-                variant = next(it for it in VARIANTS if row["variant"].startswith(it))
-                setting = (variant, row["knobs"]["groupDelayNs"])
+                setting = Setting.of(row["variant"], row["knobs"])
                 blocks.setdefault(setting, []).append(row["metrics"]["responseP99Ns"] / 1e6)
-        return {setting: statistics.median(times) for setting, times in blocks.items()}
+        return blocks
 
 
 def main() -> int:
@@ -56,27 +79,27 @@ def main() -> int:
     parser.add_argument("--slo", default="p99<10ms")
     parser.add_argument("--quorum", help="such as 3 (default: unreplicated)")
     parser.add_argument("--delays", default="0s,250us,500us,750us,1ms,2ms,4ms")
+    parser.add_argument("--results", type=pathlib.Path, help="of an earlier tune with this load (default: tune now)")
     options = parser.parse_args()
-    quorum = ["--quorum", options.quorum] if options.quorum else []
     with tempfile.TemporaryDirectory(dir=options.directory) as scratch:
-        runs = Runs(pathlib.Path(scratch).resolve(), options.rate)
-        tuned = runs.run("tune", ["--slo", options.slo, "--lose", "nothing", *quorum], (0,))
-        chosen = json.loads((tuned / "tune.json").read_text(encoding="utf-8"))["settings"][0]["setting"]
+        runs = Runs(pathlib.Path(scratch).resolve(),
+                    ["--rate", options.rate, *(["--quorum", options.quorum] if options.quorum else [])])
+        tuned = options.results or runs.run("tune", ["--slo", options.slo, "--lose", "nothing"], (0,))
+        knobs = json.loads((tuned / "tune.json").read_text(encoding="utf-8"))["settings"][0]["options"]
+        if knobs["variant"] not in VARIANTS:
+            sys.exit(f"tune recommends {knobs['variant']}, which is not a variant of the grid")
+        chosen = Setting.of(knobs["variant"], knobs)
         grid = runs.p99s(["--variant", ",".join(VARIANTS), "-p", f"group.maxDelay={options.delays}",
-                          "-p", "group.siblings=0", "--time", "1500ms", *quorum])
-        variant, delay_ns = min(grid, key=lambda setting: grid[setting])
-        sides = [["--tuned", str(tuned / "tuned.yaml")],
-                 ["--variant", variant, "-p", f"group.maxDelay={delay_ns}ns", "-p", "group.siblings=0", *quorum]]
-        again: list[list[float]] = [[], []]
-        for pair in range(PAIRS):
-            for side in (0, 1) if pair % 2 == 0 else (1, 0):
-                again[side].extend(runs.p99s(sides[side]).values())
-    for (name, ns), ms in sorted(grid.items()):
-        print(f"{name:13} {ns / 1e6:5.2f} ms   p99 {ms:7.2f} ms")
-    ratio = statistics.median(ours / best for ours, best in zip(*again))
-    print(f"recommended, {chosen}: p99", *(f"{ms:.2f}" for ms in again[0]), "ms")
-    print(f"best of {len(grid)}, {variant} with {delay_ns / 1e6:g} ms: p99", *(f"{ms:.2f}" for ms in again[1]), "ms")
-    print(f"median ratio {ratio:.2f}")
+                          "-p", "group.siblings=0"])
+        best = min(grid, key=lambda setting: statistics.median(grid[setting]))
+        again = runs.p99s([*combinations(chosen, best), "--rate", options.rate])  # twice in each block
+    for setting, times in sorted(grid.items()):
+        print(f"{setting!s:42} p99 {statistics.median(times):7.2f} ms")
+    for title, setting in ("recommended", chosen), (f"best of {len(grid)}", best):
+        print(f"{title}: {setting}: p99 {statistics.median(again[setting]):.2f} ms, the median of",
+              *(f"{ms:.2f}" for ms in again[setting]))
+    ratio = statistics.median(again[chosen]) / statistics.median(again[best])
+    print(f"ratio {ratio:.2f}")
     return 0 if ratio <= MAX_RATIO else 1
 
 
