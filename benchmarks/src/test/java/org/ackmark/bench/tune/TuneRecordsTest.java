@@ -160,6 +160,15 @@ class TuneRecordsTest {
   }
 
   @Test
+  void shouldNotSuggestLosingDataForNoGain() {
+    SimulatedTrials trials =
+        new SimulatedTrials(1, 0).log(Variant.GROUP, 700_000).log(Variant.ASYNC, 680_000);
+    TuneResult result = tune("p99<2ms,20k/s", trials);
+    assertTrue(result.looser().isPresent());
+    assertFalse(text(result).contains("If you can accept"), text(result));
+  }
+
+  @Test
   void shouldAnswerWithSettingSpreadMarginAndLoss() {
     SimulatedTrials trials =
         new SimulatedTrials(1, 0)

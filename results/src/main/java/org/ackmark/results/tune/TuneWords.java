@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.tune.TunedSetting.Time;
 
 /** Formats a tuning result as sentences for both the terminal and the HTML report. Immutable. */
 public record TuneWords(TuneResult result) {
+  private static final double CLEAR_GAIN = 1.5;
   private static final Pattern QUORUM = Pattern.compile(" on (\\d+)/(\\d+)/(\\d+) (\\w+)");
 
   public String answer() {
@@ -101,6 +103,7 @@ public record TuneWords(TuneResult result) {
     }
     result
         .looser()
+        .filter(this::gains)
         .ifPresent(looser ->
             remarks.add(
                 "If you can accept losing %s, consider %s: its p99 was about %s in one short trial."
@@ -109,6 +112,12 @@ public record TuneWords(TuneResult result) {
                         looser.setting(),
                         Quantities.time(looser.p99Ns()))));
     return remarks;
+  }
+
+  /** One short trial can't show a small gain, and none is worth a loss of data. */
+  private boolean gains(TunedSetting looser) {
+    Long bestNs = result.best().p99Ns();
+    return result.outcome() != Outcome.MET || bestNs == null || CLEAR_GAIN * looser.p99Ns() < bestNs;
   }
 
   /** Returns why a setting was not chosen, or its measurements if those are the reason. */
