@@ -60,7 +60,8 @@ final class LoadMain {
 
   private LoadResult run() throws IOException, InterruptedException {
     System.setProperty(Logs.LIKELY_BYTES, Long.toString(request.likelyBytes));
-    long startNs = System.nanoTime();
+    FreePageReporting reporting = new FreePageReporting(KernelFiles.live());
+    FreePageReporting.Mark started = reporting.mark();
     try (Trial trial =
         Trial.open(
             request.assignment,
@@ -69,11 +70,10 @@ final class LoadMain {
             request.offer.by(ticker, request.puts()))) {
       List<OpenLoad> loads = trial.load().each().stream().map(OpenLoad.class::cast).toList();
       WatchedLoad watched = new WatchedLoad(request, ticker, loads, watchedDisks);
-      long openedNs = System.nanoTime();
+      FreePageReporting.Mark opened = reporting.mark();
       trial.warmUpReplicas(watched);
       if (trial.isCold() || request.newFiles) { // a cold JVM has deleted the logs of its warm-up
-        new FreePageReporting(KernelFiles.live())
-            .awaitReported(trial.isCold() ? openedNs : startNs);
+        reporting.awaitReported(trial.isCold() ? opened : started);
       }
       trial.measure(watched, request.rules.warmUp().lastIterationNs(), true);
       loads.forEach(OpenLoad::endWarmUp);

@@ -17,10 +17,12 @@ public record FreePageReporting(KernelFiles files) {
   private static final long DEFAULT_DELAY_MS = 2_000;
 
   /** Longer than one report of up to 128 MiB takes. */
-  private static final long QUIET_MS = 250;
+  private static final long REPORT_MS = 250;
+
+  private static final long POLL_MS = 100;
 
   /** Other programs may free memory all the time. */
-  private static final int MAX_POLLS = 20;
+  private static final int MAX_ROUNDS = 8;
 
   /** Returns the time from freeing memory to its report; 0 if this machine reports none. */
   public long delayNs() {
@@ -45,17 +47,34 @@ public record FreePageReporting(KernelFiles files) {
         .sum();
   }
 
-  /** Blocks until the memory that was freed up to this {@link System#nanoTime} is reported. */
-  public void awaitReported(long freedNs) throws InterruptedException {
+  /** A {@link System#nanoTime} by which memory was freed, and the number of reports until then. */
+  public record Mark(long ns, long reports) {}
+
+  public Mark mark() {
+    return new Mark(System.nanoTime(), reports());
+  }
+
+  /**
+   * Blocks until the memory that was freed up to the mark is reported. The kernel reports at most a
+   * sixteenth of the free memory at a time and then restarts its timer, so only a whole delay
+   * without a report shows that it has finished.
+   */
+  public void awaitReported(Mark freed) throws InterruptedException {
     long delayNs = delayNs();
     if (delayNs == 0) {
       return;
     }
-    TimeUnit.NANOSECONDS.sleep(freedNs + delayNs - System.nanoTime());
-    long before = -1;
-    for (int i = 0; i < MAX_POLLS && reports() != before; i++) {
-      before = reports();
-      Thread.sleep(QUIET_MS);
+    long quietNs = delayNs + TimeUnit.MILLISECONDS.toNanos(REPORT_MS);
+    Mark last = freed;
+    long startNs = System.nanoTime();
+    while (System.nanoTime() - startNs < MAX_ROUNDS * quietNs) {
+      Mark now = mark();
+      if (now.reports != last.reports) {
+        last = now;
+      } else if (now.ns - last.ns >= quietNs) {
+        return;
+      }
+      Thread.sleep(POLL_MS);
     }
   }
 }

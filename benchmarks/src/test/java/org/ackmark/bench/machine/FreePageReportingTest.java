@@ -1,6 +1,7 @@
 package org.ackmark.bench.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,16 @@ class FreePageReportingTest {
     assertEquals(
         500_000_000,
         with("sys/module/page_reporting/parameters/page_reporting_delay_ms", "500\n").delayNs());
+  }
+
+  @Test
+  void shouldWaitForTheNextPassAfterAReport() throws Exception {
+    with(FEATURES, "01100101\n");
+    with("sys/module/page_reporting/parameters/page_reporting_delay_ms", "100\n");
+    FreePageReporting reporting = with("proc/interrupts", "32: 5 virtio0-reporting_vq\n");
+    long startNs = System.nanoTime();
+    reporting.awaitReported(new FreePageReporting.Mark(startNs - 60_000_000_000L, 4));
+    assertTrue(System.nanoTime() - startNs > reporting.delayNs());
   }
 
   @Test
