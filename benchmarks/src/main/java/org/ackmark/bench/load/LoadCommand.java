@@ -36,6 +36,7 @@ import picocli.CommandLine.Option;
       "Tests a range of rates unless --rate is given. With --slo, finds the highest rate that meets"
           + " a latency objective.",
       "At given rates, several logs, settings, quorums or record sizes take turns in four blocks.",
+      "A setting from --tuned is measured in four blocks too.",
       "The log runs on this machine. For a replicated log, this machine runs the leader."
     },
     modelTransformer = ReplicationOptions.OnlySteadyLogs.class,
@@ -167,7 +168,7 @@ public final class LoadCommand extends RecordingCommand {
             traffic.store,
             /* blocks= */ 1,
             sizes.subList(0, sizes.size() - 1))
-        .interleaved();
+        .interleaved(tuned.file().isPresent());
   }
 
   private List<LogSpec> subjects() {

@@ -28,6 +28,7 @@ import org.ackmark.results.Run;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.answer.SeparateDisk;
 import org.ackmark.results.tradeoff.LoadNames;
+import org.ackmark.results.tradeoff.LoadRanking;
 import org.ackmark.wal.Preallocation;
 
 /**
@@ -106,9 +107,13 @@ public record LoadPlan(
         .smallerRecordBytes(List.of());
   }
 
-  /** Returns the plan with several blocks, if it compares logs or record sizes at given rates. */
-  LoadPlan interleaved() {
-    return rows() > 1 && !needsCapacity() && !compares() ? withBlocks(COMPARED_BLOCKS) : this;
+  /**
+   * Returns the plan with several blocks, if it compares logs or record sizes at given rates.
+   *
+   * @param tuned whether it checks a tuned setting, about which one stall must not decide either
+   */
+  LoadPlan interleaved(boolean tuned) {
+    return (rows() > 1 || tuned) && !needsCapacity() && !compares() ? withBlocks(COMPARED_BLOCKS) : this;
   }
 
   /** Returns the number of combinations of log and record size. */
@@ -341,6 +346,9 @@ public record LoadPlan(
     tree.put("ratesPerSecond", ratesPerSecond);
     slo.ifPresent(bounds -> tree.put("slo", bounds.toString()));
     tree.put("durationNs", windowNs);
+    if (blocks > 1) {
+      tree.put(LoadRanking.BLOCKS, blocks);
+    }
     warmUp.putInto(tree, "warmUp");
     tree.put("recordBytes", recordBytes);
     if (!smallerRecordBytes.isEmpty()) {

@@ -44,7 +44,10 @@ final class LoadText {
             plan.maxBytes().isPresent()
                 ? ", at most " + Quantities.size(plan.maxBytes().getAsLong())
                 : "",
-            plan.blocks() == 1 ? "" : "\nthey take turns in " + plan.blocks() + " blocks");
+            plan.blocks() == 1
+                ? ""
+                : "\n%s in %s blocks"
+                    .formatted(plan.rows() > 1 ? "they take turns" : "measured", plan.blocks()));
   }
 
   static String dryRun(LoadPlan plan) {

@@ -80,6 +80,9 @@ final class KnobSearch {
       for (int i = 0; i < FIRST_ROUNDS; i++) {
         round(probes(leader()));
       }
+      if (start.log().replicas() > 1) {
+        refine(); // another variant would first spend the time of ten trials on its warm-up
+      }
       untried.removeAll(table.tried());
       tryOthers(untried, space.knobs(start), skipped);
       refine();

@@ -92,6 +92,7 @@ class TuneCommandTest {
         Files.writeString(folder.resolve("tuned.yaml"), "variant: async\nlagNs: 30000000\n");
     JsonNode load = dryRun("load", "--rate", "1k/s", "--tuned", file.toString());
     assertEquals("async", load.get("variants").get(0).textValue());
+    assertEquals(4, load.get("blocks").intValue());
     assertTrue(load.get("overrides").toString().contains("async.maxLag=30ms"), load::toString);
     JsonNode run = dryRun("run", "smoke", "--tuned", file.toString());
     assertTrue(run.get("observations").size() > 0, run::toString);

@@ -59,7 +59,7 @@ public record LoadCurve(String name, List<Summary> steps) {
    */
   public static Optional<String> comparison(LoadNames names, List<Observation> observations) {
     List<LoadCurve> curves = of(names, observations);
-    if (curves.size() > 1 && LoadRanking.appliesTo(names)) {
+    if (!curves.isEmpty() && LoadRanking.appliesTo(names)) {
       List<LoadRanking> all = LoadRanking.of(names, offered(observations));
       return Optional.of(
           all.reversed().stream()

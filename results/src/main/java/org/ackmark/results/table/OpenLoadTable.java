@@ -92,18 +92,21 @@ public final class OpenLoadTable {
     }
     LoadTable all = new LoadTable(blocks(lines));
     int blocks = lines.stream().mapToInt(it -> it.row.blocks().size()).max().orElseThrow();
+    boolean compared = lines.stream().anyMatch(it -> it.ranking.rows().size() > 1);
     Document text =
         new Document()
             .space()
             .heading("Response times under an open-loop load, " + Quantities.count(blocks, "block"))
             .add(all.workload())
-            .table(columns(names, lines))
-            .faint(
-                "ratio: p99 relative to the first row of its group, compared block by block."
-                    + (lines.stream().anyMatch(it -> it.ratio().equals("-"))
-                        ? " It needs a sustained rate, and three undisturbed blocks of both rows."
-                        : ""))
-            .space();
+            .table(columns(names, lines).without(compared ? List.of() : List.of("ratio (95% CI)")));
+    if (compared) {
+      text.faint(
+          "ratio: p99 relative to the first row of its group, compared block by block."
+              + (lines.stream().anyMatch(it -> it.ratio().equals("-"))
+                  ? " It needs a sustained rate, and three undisturbed blocks of both rows."
+                  : ""));
+    }
+    text.space();
     Collection<List<Line>> logs =
         Groups.by(lines, it -> LoadNames.withoutRate(it.row.point())).values();
     var promises = Groups.by(logs, it -> new LoadTable(blocks(it)).promise(), List::getFirst);
@@ -126,9 +129,29 @@ public final class OpenLoadTable {
                 mark.sign() + " ", (own.size() > 1 ? "for example, " : "") + own.getFirst().why());
           }
         });
+    text.add(leftOut(lines));
     List<Line> highest = Groups.by(lines, it -> it.ranking.rate()).lastEntry().getValue();
     highest.forEach(it -> text.add(new LoadTable(it.row.blocks()).hosts(it.name() + " at ")));
     return text.add(bottlenecks(highest));
+  }
+
+  /** Names the disturbed blocks of rows that have better ones, and so no mark. */
+  private static Document leftOut(List<Line> lines) {
+    List<Observation> disturbed =
+        blocks(lines.stream().filter(it -> it.row.summary().mark() == Status.OK).toList()).stream()
+            .filter(it -> it.status() == Status.DISTURBED)
+            .toList();
+    return disturbed.isEmpty()
+        ? new Document()
+        : new Document()
+            .beside(
+                "  ",
+                "disturbed, and counted only in max: %s of %s measurements; in %s, %s"
+                    .formatted(
+                        disturbed.size(),
+                        blocks(lines).size(),
+                        disturbed.size() == 1 ? "it" : "one",
+                        disturbed.getFirst().why()));
   }
 
   private static List<Observation> blocks(List<Line> lines) {

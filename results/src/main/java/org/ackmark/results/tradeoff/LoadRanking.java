@@ -24,6 +24,9 @@ import org.ackmark.results.text.Phrases;
  * @param rows those that sustained the rate first, and then by rising p99; not empty
  */
 public record LoadRanking(List<Row> rows, LoadNames names) {
+  /** The field of a plan that measures each rate in several blocks. */
+  public static final String BLOCKS = "blocks";
+
   /** Two rows are equally fast if the whole interval of their ratio is within this factor. */
   private static final double EQUAL_WITHIN = 1.1;
 
@@ -58,12 +61,13 @@ public record LoadRanking(List<Row> rows, LoadNames names) {
     }
   }
 
-  /** Returns whether a load has measured several rows at given rates, without background I/O. */
+  /** Returns whether a load has several rows or blocks at given rates, without background I/O. */
   public static boolean appliesTo(LoadNames names) {
     List<Point> offered = names.points().stream().filter(it -> it.offeredPerSecond() > 0).toList();
     return !names.profile().path("ratesPerSecond").isEmpty()
         && !names.profile().has(BackgroundPlace.IO)
-        && offered.stream().map(LoadNames::withoutRate).distinct().count() > 1;
+        && offered.stream().map(LoadNames::withoutRate).distinct().count()
+            > (names.profile().has(BLOCKS) ? 0 : 1);
   }
 
   /**

@@ -71,6 +71,19 @@ class LoadRankingTest {
   }
 
   @Test
+  void shouldNotLetOneStallDecideAboutASingleRow() {
+    all.add(block("group", 127).ok().disturbed("the disk stalled"));
+    measured("group", 6, 7, 8);
+    Map<String, Object> plan = Map.of("ratesPerSecond", List.of(5000), LoadRanking.BLOCKS, 4);
+    LoadNames names = LoadNames.of(new JsonMapper().valueToTree(plan), all);
+    assertEquals(
+        "At 5,000/s, group has a p99 of 7.00 ms.", LoadCurve.comparison(names, all).orElseThrow());
+    String table = OpenLoadTable.document(names, all).render(TableStyle.plain());
+    assertTrue(table.contains("1 of 4 measurements; in it, the disk stalled"), table);
+    assertFalse(table.contains("ratio"), table);
+  }
+
+  @Test
   void shouldCallNoiseNeitherADifferenceNorEquality() {
     measured("sync", 17, 80, 3, 40);
     measured("group", 18, 5, 30, 9);
