@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.machine.FreePageReporting;
 import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.PageCache;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.Sample;
 import org.ackmark.bench.measure.Target;
@@ -72,6 +73,12 @@ final class LoadMain {
       WatchedLoad watched = new WatchedLoad(request, ticker, loads, watchedDisks);
       FreePageReporting.Mark opened = reporting.mark();
       trial.warmUpReplicas(watched);
+      MeasuredLog log = request.assignment.log();
+      if (trial.isCold() && log.spec().replicas() > 1 && log.spec().recycles() && reporting.delayNs() > 0) {
+        // Their long warm-up leaves gigabytes idle in the cache, to be reclaimed in a later load.
+        PageCache.dropClean(log.folder());
+        opened = reporting.mark();
+      }
       if (trial.isCold() || request.newFiles) { // a cold JVM has deleted the logs of its warm-up
         reporting.awaitReported(trial.isCold() ? opened : started);
       }
@@ -80,7 +87,7 @@ final class LoadMain {
       long[] beforeNs = trial.shards().stream().mapToLong(Target::writeBackNs).toArray();
       Sample sample = trial.measure(watched, request.windowNs, false);
       if (request.offer.ratePerSecond() > 0) {
-        request.assignment.log().writeHistograms(sample.intervals());
+        log.writeHistograms(sample.intervals());
       }
       return watched.result(
           sample,

@@ -1,8 +1,10 @@
 package org.ackmark.bench.machine;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.process.DirectoryTrees;
@@ -14,6 +16,9 @@ import org.ackmark.bench.process.DirectoryTrees;
 public final class PageCache {
   /** These live in memory, or have a cache of their own that mincore(2) does not see. */
   private static final Set<String> ALWAYS_CACHED = Set.of("tmpfs", "ramfs", "zfs");
+
+  /** A smaller file may be a lock, which opening and closing it would release. */
+  private static final long LARGE_BYTES = 1 << 20;
 
   private static final Optional<CacheCalls> CALLS = CacheCalls.link();
 
@@ -29,6 +34,20 @@ public final class PageCache {
     if (CALLS.isEmpty() || !CALLS.get().startWriteBack(file)) {
       throw new IOException(
           "sync_file_range " + file + (CALLS.isEmpty() ? " can't be called here" : " failed"));
+    }
+  }
+
+  /**
+   * Asks the kernel to drop the clean pages of the large files in and below a directory, which a
+   * running log may rename meanwhile. Syncs nothing.
+   */
+  public static void dropClean(Path folder) {
+    for (File entry : Objects.requireNonNullElse(folder.toFile().listFiles(), new File[0])) {
+      if (entry.isDirectory()) {
+        dropClean(entry.toPath());
+      } else if (entry.length() >= LARGE_BYTES) {
+        CALLS.ifPresent(calls -> calls.drop(entry.toPath()));
+      }
     }
   }
 

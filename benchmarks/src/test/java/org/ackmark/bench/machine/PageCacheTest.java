@@ -10,6 +10,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,17 @@ class PageCacheTest {
     assertTrue(calls.mayBeCached(file));
     assertTrue(PageCache.evict(folder));
     assertFalse(calls.mayBeCached(file));
+  }
+
+  @Test
+  void shouldDropLargeFilesButNotTouchALock() throws IOException {
+    Path file = fileOnADisk();
+    Path lock = Files.write(folder.resolve("lock"), new byte[1]);
+    DirectoryTrees.sync(folder, true);
+    PageCache.dropClean(folder);
+    CacheCalls calls = CacheCalls.link().orElseThrow();
+    assertFalse(calls.mayBeCached(file));
+    assertTrue(calls.mayBeCached(lock));
   }
 
   @Test
