@@ -98,7 +98,7 @@ public final class OpenLoadTable {
             .space()
             .heading("Response times under an open-loop load, " + Quantities.count(blocks, "block"))
             .add(all.workload())
-            .table(columns(names, lines).without(compared ? List.of() : List.of("ratio (95% CI)")));
+            .table(columns(names, lines, compared));
     if (compared) {
       text.faint(
           "ratio: p99 relative to the first row of its group, compared block by block."
@@ -162,7 +162,7 @@ public final class OpenLoadTable {
     return Phrases.first(MAX_NAMED, ", ", lines.stream().map(Line::name).toList());
   }
 
-  private static Columns<Line> columns(LoadNames names, List<Line> lines) {
+  private static Columns<Line> columns(LoadNames names, List<Line> lines, boolean compared) {
     Columns<Line> columns =
         Columns.of(lines)
             .marked(it -> it.row.summary().mark().sign())
@@ -183,6 +183,7 @@ public final class OpenLoadTable {
         .number(
             "syncs/", "commit", it -> Quantities.ratio(it.row.summary().cost().syncsPerCommit()))
         .number("CPU/", "commit", it -> Quantities.time(it.row.summary().cost().cpuNsPerCommit()))
+        .without(compared ? List.of() : List.of("ratio (95% CI)"))
         .leastNeeded("CPU/commit", "syncs/commit", "p99.9", "max", "p99 of the blocks", "p50");
   }
 

@@ -117,7 +117,9 @@ public record TuneWords(TuneResult result) {
   /** One short trial can't show a small gain, and none is worth a loss of data. */
   private boolean gains(TunedSetting looser) {
     Long bestNs = result.best().p99Ns();
-    return result.outcome() != Outcome.MET || bestNs == null || CLEAR_GAIN * looser.p99Ns() < bestNs;
+    return result.outcome() != Outcome.MET
+        || bestNs == null
+        || CLEAR_GAIN * looser.p99Ns() < bestNs;
   }
 
   /** Returns why a setting was not chosen, or its measurements if those are the reason. */

@@ -84,6 +84,14 @@ class LoadRankingTest {
   }
 
   @Test
+  void shouldDropColumnsRatherThanShortenAName() {
+    measured("a-log-with-a-rather-long-name", 2, 4, 2, 4);
+    measured("group-1ms", 4, 8, 4, 9);
+    String table = OpenLoadTable.document(names(), all).render(TableStyle.plain().withWidth(80));
+    assertTrue(table.contains("No room here for") && !table.contains("…"), table);
+  }
+
+  @Test
   void shouldCallNoiseNeitherADifferenceNorEquality() {
     measured("sync", 17, 80, 3, 40);
     measured("group", 18, 5, 30, 9);
