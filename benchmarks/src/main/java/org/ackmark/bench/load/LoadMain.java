@@ -74,7 +74,10 @@ final class LoadMain {
       FreePageReporting.Mark opened = reporting.mark();
       trial.warmUpReplicas(watched);
       MeasuredLog log = request.assignment.log();
-      if (trial.isCold() && log.spec().replicas() > 1 && log.spec().recycles() && reporting.delayNs() > 0) {
+      if (trial.isCold()
+          && log.spec().replicas() > 1
+          && log.spec().recycles()
+          && reporting.delayNs() > 0) {
         // Their long warm-up leaves gigabytes idle in the cache, to be reclaimed in a later load.
         PageCache.dropClean(log.folder());
         opened = reporting.mark();

@@ -113,7 +113,9 @@ public record LoadPlan(
    * @param tuned whether it checks a tuned setting, about which one stall must not decide either
    */
   LoadPlan interleaved(boolean tuned) {
-    return (rows() > 1 || tuned) && !needsCapacity() && !compares() ? withBlocks(COMPARED_BLOCKS) : this;
+    return (rows() > 1 || tuned) && !needsCapacity() && !compares()
+        ? withBlocks(COMPARED_BLOCKS)
+        : this;
   }
 
   /** Returns the number of combinations of log and record size. */

@@ -118,17 +118,14 @@ public final class RateObserver implements AutoCloseable {
   }
 
   /**
-   * Lets the next load use new files, because the old ones may lie on a fast part of the device.
+   * Lets the next load use a fresh JVM and new files. Code may have been compiled well by chance,
+   * and the old files may lie on a fast part of the device.
    */
-  public void renewFiles() throws IOException {
+  public void renew() throws IOException {
+    runner.close();
     if (past.isEmpty()) {
       runner.renewFiles();
     }
-  }
-
-  /** Lets the next load use a fresh JVM, because code may have been compiled well by chance. */
-  public void renewJvms() throws IOException {
-    runner.close();
   }
 
   /** Measures one rate. Blocks until it has ended. The capacity is 0 if not measured. */

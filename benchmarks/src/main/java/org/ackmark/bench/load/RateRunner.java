@@ -15,7 +15,6 @@ import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.process.DirectoryTrees;
-import org.ackmark.bench.replicas.Replicas;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.ObservationFactory;
 import org.ackmark.bench.session.Recording;
@@ -139,15 +138,10 @@ final class RateRunner implements AutoCloseable {
         : LoadResult.failed(Watchdog.verdict(request.assignment().log()).orElse(answer.failure()));
   }
 
-  /** Deletes the logs of all loads so far, but not the directories that running nodes own. */
+  /** Deletes the logs of all loads so far. Their JVMs must have ended. */
   void renewFiles() throws IOException {
-
-    for (Map.Entry<Path, Integer> folder : used.entrySet()) {
-      Path logs = folder.getKey().resolve("log");
-      for (Path each :
-          plan.replicated() ? Replicas.folders(logs, folder.getValue()) : List.of(logs)) {
-        DirectoryTrees.delete(each);
-      }
+    for (Path folder : used.keySet()) {
+      DirectoryTrees.delete(folder.resolve("log"));
     }
     used.clear();
   }

@@ -55,11 +55,8 @@ final class LoadTrials implements SettingTrials {
 
   @Override
   public void renewFiles() throws IOException {
-    if (budget.renewsJvms()) {
-      observer.renewJvms();
-    }
-    if (budget.renewsFiles()) {
-      observer.renewFiles();
+    if (budget.renews()) {
+      observer.renew();
     }
   }
 

@@ -17,7 +17,7 @@ interface SettingTrials {
   LoadTestResult load(Candidate candidate, long ratePerSecond, Stage stage)
       throws IOException, InterruptedException;
 
-  /** Makes the next load use new files, because the old ones may be on a fast part of the disk. */
+  /** Lets the next load use new files and JVMs, if {@link TimeBudget#renews} allows that. */
   void renewFiles() throws IOException;
 
   /** Returns the records per second of a short closed loop; 0 if it failed. */

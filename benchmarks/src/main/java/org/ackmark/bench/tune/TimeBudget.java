@@ -50,7 +50,7 @@ record TimeBudget(Requirement requirement, long budgetNs, Scenario scenario) {
   /** A load's share of the time in which replicas in other JVMs start and warm up. */
   private static final long NODES_NS = 5_000_000_000L;
 
-  private static final long FRESH_JVMS_FROM_NS = TimeUnit.MINUTES.toNanos(8);
+  private static final long RENEWS_FROM_NS = TimeUnit.MINUTES.toNanos(8);
   private static final long MIN_WINDOW_NS = 1_000_000_000;
 
   /** A test lowers it, to have short loads within a time limit that suits a busy machine. */
@@ -78,19 +78,12 @@ record TimeBudget(Requirement requirement, long budgetNs, Scenario scenario) {
   }
 
   /**
-   * Returns whether each block of the verification gets fresh JVMs. Their warm-up would leave a
-   * short budget no time for the search, and that of replicas none for the blocks.
+   * Returns whether each block of the verification gets fresh JVMs and new files. Those take longer
+   * to prepare than to measure, so a short budget, or one for replicas, is better spent on more
+   * blocks.
    */
-  boolean renewsJvms() {
-    return requirement.replicas().isEmpty() && budgetNs >= FRESH_JVMS_FROM_NS;
-  }
-
-  /**
-   * Returns whether each block of the verification gets new files. Those of several replicas take
-   * longer to make than to measure, and already lie in several places on the device.
-   */
-  boolean renewsFiles() {
-    return requirement.replicas().isEmpty();
+  boolean renews() {
+    return requirement.replicas().isEmpty() && budgetNs >= RENEWS_FROM_NS;
   }
 
   /** Returns the time that is kept for {@link ZoneLoads}, after the verification. */

@@ -22,7 +22,7 @@ import org.ackmark.wal.WalOptions;
  * Not thread-safe.
  */
 final class TimedTrials implements SettingTrials {
-  /** Loads of the verification also create new files. */
+  /** Loads of the verification also read their histograms, and may create new files. */
   private static final double VERIFICATION_FACTOR = 1.15;
 
   /** The search leaves up to this share of the budget for blocks beyond the minimum. */
@@ -93,7 +93,7 @@ final class TimedTrials implements SettingTrials {
   @Override
   public void renewFiles() throws IOException {
     trials.renewFiles();
-    if (budget.renewsJvms()) {
+    if (budget.renews()) {
       warmCode.clear();
     }
   }
@@ -220,7 +220,7 @@ final class TimedTrials implements SettingTrials {
       return blockOverheadsNs.stream().skip(loads - TimeBudget.FINALISTS).reduce(0L, Long::sum)
           / TimeBudget.FINALISTS;
     }
-    long firstNs = budget.renewsJvms() ? recentNs(coldOverheadsNs, overheadNs()) : overheadNs();
+    long firstNs = budget.renews() ? recentNs(coldOverheadsNs, overheadNs()) : overheadNs();
     return (long) (VERIFICATION_FACTOR * (firstNs + overheadNs()) / 2);
   }
 

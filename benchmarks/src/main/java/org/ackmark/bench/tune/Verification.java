@@ -15,9 +15,9 @@ import org.ackmark.results.stats.SignedRank;
 
 /**
  * Retests the best log configurations that the tuner's search has found. The tests run in rounds,
- * on new files unless there are replicas, and the order of the configurations alternates between
- * rounds. Only these tests decide whether the objective is met, because a configuration can do well
- * by chance in the short tests of the search.
+ * and the order of the configurations alternates between rounds. Only these tests decide whether
+ * the objective is met, because a configuration can do well by chance in the short tests of the
+ * search.
  *
  * <p>As soon as it is clear which configuration is best, the others are dropped. The best
  * configuration is then tested until the result is conclusive or time runs out. Not thread-safe;
