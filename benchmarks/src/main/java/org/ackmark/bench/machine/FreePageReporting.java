@@ -22,7 +22,7 @@ public record FreePageReporting(KernelFiles files) {
   private static final long POLL_MS = 100;
 
   /** Other programs may free memory all the time. */
-  private static final int MAX_ROUNDS = 8;
+  private static final int MAX_ROUNDS = 5;
 
   /** Returns the time from freeing memory to its report; 0 if this machine reports none. */
   public long delayNs() {

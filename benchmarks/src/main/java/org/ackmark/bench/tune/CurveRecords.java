@@ -55,7 +55,8 @@ record CurveRecords(TrialTable table, Candidate chosen) {
       Long value = numeric ? knob.value(each.options()) : null;
       points.add(point(each, knob.text(each.options()), value));
     }
-    return new KnobCurve(knob.key(), tried.getFirst().titleWithout(knob), rate(tried), points);
+    // The first may have no delay, and then does not show the siblings of the others.
+    return new KnobCurve(knob.key(), tried.getLast().titleWithout(knob), rate(tried), points);
   }
 
   private List<KnobCurve.Point> variants(List<Candidate> ranking) {

@@ -160,6 +160,15 @@ class TuneRecordsTest {
   }
 
   @Test
+  void shouldNameTheSiblingsOfACurveThatBeginsWithoutADelay() {
+    SimulatedTrials trials =
+        new SimulatedTrials(1, 0)
+            .model(it -> it.groupSiblings() == 0 ? 500_000.0 + it.groupDelayNs() : 14e6);
+    String title = tune("p99<5ms,20k/s", trials).curves().getFirst().setting();
+    assertTrue(title.contains("siblings 0"), title);
+  }
+
+  @Test
   void shouldNotSuggestLosingDataForNoGain() {
     SimulatedTrials trials =
         new SimulatedTrials(1, 0).log(Variant.GROUP, 700_000).log(Variant.ASYNC, 680_000);
