@@ -220,13 +220,17 @@ final class Tuner {
   }
 
   /** Takes the best outcome, then the highest rate, then the lowest p99, then the defaults. */
-  private static VerifiedSetting best(List<VerifiedSetting> verified) {
+  static VerifiedSetting best(List<VerifiedSetting> verified) {
     Comparator<VerifiedSetting> standing =
         Comparator.comparing(VerifiedSetting::outcome)
             .thenComparingDouble(each -> -each.finalist().ratePerSecond());
+    // A rival that was dropped after failing must not leave the verdict on the favourite open.
+    boolean judged = verified.stream().anyMatch(it -> it.blocks().size() >= TimeBudget.MIN_BLOCKS);
+    List<VerifiedSetting> rivals =
+        verified.stream().filter(it -> !(judged && it.failedEarly())).toList();
     VerifiedSetting first =
-        verified.stream().min(standing.thenComparingLong(VerifiedSetting::p99Ns)).orElseThrow();
-    return verified.stream()
+        rivals.stream().min(standing.thenComparingLong(VerifiedSetting::p99Ns)).orElseThrow();
+    return rivals.stream()
         .filter(each -> each.outcome() == first.outcome())
         .filter(each -> ALIKE * each.finalist().ratePerSecond() >= first.finalist().ratePerSecond())
         .filter(each -> isAsFast(each, first))

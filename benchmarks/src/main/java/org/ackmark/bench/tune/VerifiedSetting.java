@@ -105,6 +105,14 @@ record VerifiedSetting(
         : share > BoundVerdict.CLEAR || held() == Outcome.NOT_MET;
   }
 
+  /** Returns whether it has too few loads for a verdict, and missed the objective in each. */
+  boolean failedEarly() {
+    List<LoadTestResult> loads = loads();
+    return !loads.isEmpty()
+        && loads.size() < TimeBudget.MIN_BLOCKS
+        && loads.stream().allMatch(it -> !it.held() || terms().anyMatch(it::misses));
+  }
+
   /** Returns the reason if every load failed, so that nothing is known about the setting. */
   Optional<String> failure() {
     return blocks.stream().allMatch(LoadTestResult::failed)

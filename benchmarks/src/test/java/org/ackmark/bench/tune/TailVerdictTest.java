@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -169,6 +170,23 @@ class TailVerdictTest {
       }
       assertEquals(Outcome.NOT_MET, tune(P99, 300, 900 * MS, _ -> stalled(3, cause)).outcome());
     }
+  }
+
+  @Test
+  void shouldNotLeaveTheVerdictOpenForARivalThatFailedItsOnlyLoad() {
+    VerifiedSetting missed = verified(Collections.nCopies(TimeBudget.MIN_BLOCKS, STALLED));
+    assertEquals(missed, Tuner.best(List.of(missed, verified(List.of(STALLED)))));
+    assertEquals(
+        Outcome.INCONCLUSIVE, Tuner.best(List.of(missed, verified(List.of(QUICK)))).outcome());
+  }
+
+  private static VerifiedSetting verified(List<LoadTestResult> loads) {
+    Requirement asked = Requirement.parse(P99);
+    Candidate group =
+        Candidates.of(asked, new Candidates.Facts(200_000, null, 4096), Optional.empty(), List.of())
+            .likeliest();
+    return new VerifiedSetting(
+        new Finalist(group, 800), asked.slo(), loads, List.of(), List.of(), null);
   }
 
   @Test
