@@ -44,6 +44,7 @@ public enum FaultPhase {
     Long commits = window.cost().commits();
     SortedMap<String, Double> metrics = new TreeMap<>(window.metrics());
     metrics.remove(Metric.PREDICTED_P50_NS.label());
+    metrics.remove(Metric.CLIENT_P99_NS.label());
     if (commits == null) {
       metrics.replace(Metric.GETS_PER_SECOND.label(), perSecond);
     } else {

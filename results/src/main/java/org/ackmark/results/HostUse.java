@@ -22,13 +22,14 @@ import java.util.function.Function;
  *     log
  * @param lagRecords by how many records it was behind the leader at the end
  * @param linkBytesPerSecond the requests that this follower answered; for the leader, their sum
- * @param linkCapacityBytesPerSecond the probed bandwidth from the leader to this follower; absent
- *     if the probe could not fill the link
+ * @param linkCapacityBytesPerSecond the probed bandwidth from the leader to this follower; for the
+ *     leader, to all followers at once. Absent if the probe could not fill the link
  * @param roundTripNs the probed round trip of that link while it was idle
  * @param usedCpus the mean number of CPUs that its process kept busy
  * @param cpus the number of CPUs that its process may use, by a quota or else by the hardware
  * @param throttledPercent the time for which a CPU quota held its process back, of the measured
  *     time
+ * @param networkInterface the leader's interface towards this follower. Since 1.10
  */
 @RecordBuilder
 public record HostUse(
@@ -44,7 +45,8 @@ public record HostUse(
     Double roundTripNs,
     Double usedCpus,
     Double cpus,
-    Double throttledPercent)
+    Double throttledPercent,
+    String networkInterface)
     implements HostUseBuilder.With {
   public HostUse {
     Checks.text("host", host);
@@ -117,7 +119,12 @@ public record HostUse(
         median(all, HostUse::roundTripNs),
         median(all, HostUse::usedCpus),
         median(all, HostUse::cpus),
-        median(all, HostUse::throttledPercent));
+        median(all, HostUse::throttledPercent),
+        all.stream()
+            .map(HostUse::networkInterface)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null));
   }
 
   private static Double median(List<HostUse> all, Function<HostUse, Double> field) {

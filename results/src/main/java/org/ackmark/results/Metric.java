@@ -40,6 +40,16 @@ public enum Metric {
       "ns",
       Use.GATED,
       new Heading("", "p99", "The time within which 99 in 100 commits are acknowledged.")),
+  /** Only closed loops have it. */
+  CLIENT_P99_NS(
+      "clientP99Ns",
+      "ns",
+      Use.STORED,
+      new Heading(
+          "client",
+          "p99",
+          "The p99 corrected for coordinated omission, by HdrHistogram's method. A stall also"
+              + " counts for the commits that independent clients would have sent meanwhile.")),
   P999_NS(
       "p999Ns",
       "ns",
@@ -182,6 +192,18 @@ public enum Metric {
   GENERATOR_CPU_NS("generatorCpuNs", "ns", Use.STORED),
   /** Cores that the measured processes were allowed to use, but did not. */
   SPARE_CORES("spareCores", "cores", Use.STORED),
+  /** Cores that the measured processes were allowed to use, by a quota or else by the hardware. */
+  CORES("cores", "cores", Use.STORED),
+  /** How many of those were busy, also with the kernel's threads and with other processes. */
+  BUSY_CORES("busyCores", "cores", Use.STORED),
+  /** Share of the time that the log, or its leader, spent in syncs; of shards, their mean. */
+  SYNC_SHARE("syncShare", "ratio", Use.STORED),
+  /** The mean time of those syncs. */
+  MEAN_SYNC_NS("meanSyncNs", "ns", Use.STORED),
+  /** Share of the time in which the device had requests in flight, of any process. */
+  DEVICE_BUSY_SHARE("deviceBusyShare", "ratio", Use.STORED),
+  /** The disk's bandwidth, from how much longer a large synced write takes than a small one. */
+  PROBED_BYTES_PER_SECOND("probedBytesPerSecond", "bytes/s", Use.STORED),
   /** The operations of the slowest shard, relative to its fair share of all operations. */
   SLOWEST_SHARD_SHARE("slowestShardShare", "ratio", Use.STORED),
   /** Minor and major page faults of the measuring JVM, those on mapped log files included. */
@@ -219,6 +241,11 @@ public enum Metric {
   /** Write calls, or stores into a mapping. */
   WRITES("writes", "writes", Use.RAW),
   SYNCS("syncs", "syncs", Use.RAW),
+  /** The syncs of the log in the measuring JVM, without those of its followers. */
+  TIMED_SYNCS("timedSyncs", "syncs", Use.RAW),
+  /** Their time, and that of writes which wait for the device. */
+  SYNC_NS("syncNs", "ns", Use.RAW),
+  DEVICE_BUSY_NS("deviceBusyNs", "ns", Use.RAW),
   /** Bytes written, headers and padding included. */
   WRITTEN_BYTES("writtenBytes", "bytes", Use.RAW),
   READ_BYTES("readBytes", "bytes", Use.RAW),

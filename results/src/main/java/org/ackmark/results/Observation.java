@@ -63,6 +63,11 @@ public record Observation(
     String histogram)
     implements ObservationFields.With {
 
+  /** The knobs by which a third-party log is known: older runs have only the first. */
+  public static final String RIVAL = "rival";
+
+  public static final String CODE_VERSION = "codeVersion";
+
   /** What disturbed a measurement, as far as comparisons tell it apart. */
   public enum DisturbedBy {
     /** Only the JIT compiler, which had not finished. */
@@ -116,6 +121,11 @@ public record Observation(
    */
   public boolean comparable() {
     return status == Status.OK || cold();
+  }
+
+  /** Returns whether its log has an adapter. */
+  public boolean ofThirdParty() {
+    return knobs.value(RIVAL).isPresent() || knobs.value(CODE_VERSION).isPresent();
   }
 
   /** Returns the reason for a status other than {@link Status#OK}, or null. */

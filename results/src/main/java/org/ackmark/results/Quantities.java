@@ -208,4 +208,12 @@ public final class Quantities {
     String format = value < 9.995 ? "%.2f" : value < 99.95 ? "%.1f" : "%,.0f";
     return String.format(Locale.ROOT, format, value);
   }
+
+  /** Formats the speed of a network in its usual unit, such as {@code 95 Mbit/s}. */
+  public static String bitRate(double bytesPerSecond) {
+    double mbit = 8 * bytesPerSecond / 1e6;
+    double value = mbit < 1000 ? mbit : mbit / 1000;
+    return plain(value < 10 ? Math.round(10 * value) / 10.0 : Math.rint(value))
+        + (mbit < 1000 ? " Mbit/s" : " Gbit/s");
+  }
 }

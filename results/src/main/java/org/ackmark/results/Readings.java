@@ -75,6 +75,8 @@ public record Readings(Map<Metric, Double> values) {
         .divide(Metric.WIRE_BYTES_PER_COMMIT, Metric.WIRE_BYTES, commits)
         .divide(Metric.DEVICE_FLUSHES_PER_SYNC, Metric.DEVICE_FLUSHES, (double) count(Metric.SYNCS))
         .divide(Metric.REQUESTS_PER_OPERATION, Metric.REQUESTS, (double) operations())
+        .divide(Metric.MEAN_SYNC_NS, Metric.SYNC_NS, (double) count(Metric.TIMED_SYNCS))
+        .divide(Metric.DEVICE_BUSY_SHARE, Metric.DEVICE_BUSY_NS, activeNs)
         .divide(Metric.THROTTLED_CORES, Metric.THROTTLED_NS, activeNs)
         .divide(Metric.READ_BYTES_PER_SECOND, Metric.READ_BYTES, activeNs / 1e9);
   }

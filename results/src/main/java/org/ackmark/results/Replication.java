@@ -174,4 +174,9 @@ public record Replication(
   public String label() {
     return replicas + "/" + readQuorum + "/" + writeQuorum + " " + level;
   }
+
+  /** Returns how many of a point's replicas run on the measuring machine; 1 if it has none. */
+  public static int sharingMachine(Point point) {
+    return of(point).filter(on -> !on.placement.equals("hosts")).map(on -> on.replicas).orElse(1);
+  }
 }

@@ -59,14 +59,28 @@ public final class Samples {
   /** Returns three hosts, of which the last has this sync time and the others 1 ms. */
   public static List<HostUse> hosts(double lastSyncNs) {
     return List.of(
-        new HostUse("athens", null, 1e6, 60.0, null, null, null, 4e6, null, null, 0.8, 2.0, 0.0),
+        new HostUse(
+            "athens", null, 1e6, 60.0, null, null, null, 4e6, null, null, 0.8, 2.0, 0.0, null),
         follower("byzantium", 1e6),
         follower("cyrene", lastSyncNs));
   }
 
   private static HostUse follower(String name, double syncNs) {
     return new HostUse(
-        name, null, syncNs, 60.0, syncNs + 3e5, syncNs + 2e5, 12.0, 2e6, 125e6, 1e5, 0.4, 2.0, 0.0);
+        name,
+        null,
+        syncNs,
+        60.0,
+        syncNs + 3e5,
+        syncNs + 2e5,
+        12.0,
+        2e6,
+        125e6,
+        1e5,
+        0.4,
+        2.0,
+        0.0,
+        "eth0");
   }
 
   public static Observation full() {

@@ -48,7 +48,7 @@ public record OptionGroup(String heading, List<OptionSpec> options) {
           new Topic("Replication", "--quorum --survive --level --protocol --fault --hedging"),
           new Topic(
               "Replica placement",
-              "--ssh --hosts --processes --namespaces --zones --leader --failures"),
+              "--ssh --hosts --processes --namespaces --loopback --zones --leader --failures"),
           new Topic("Network emulation", "--delay --loss --bandwidth"),
           new Topic("Files for CI", "--junit --markdown --history"),
           new Topic("Apache Ratis", "--engine --sync --reads"),

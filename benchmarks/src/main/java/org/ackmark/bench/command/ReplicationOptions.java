@@ -11,6 +11,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.ReplicationReader;
 import org.ackmark.bench.replicas.HostSource;
+import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.replicas.spec.Zones;
@@ -64,6 +65,7 @@ public final class ReplicationOptions {
 
   @Mixin private EngineOption engine;
   @Mixin private PlacementOptions places = new PlacementOptions(1);
+  @Mixin private LoopbackOption loopback = new LoopbackOption();
   @Mixin private ZoneOptions zones = new ZoneOptions();
 
   @Option(
@@ -190,6 +192,9 @@ public final class ReplicationOptions {
       String asking = typed.quoted(typed.first("--quorum").orElse("--tuned"));
       maxReplicas().ifPresent(n -> places.require(n, asking));
       changes.add(Change.ofWorkloads(place, "placement", places.placement().label()));
+    }
+    if (loopback.applies(typed)) {
+      changes.add(Change.ofWorkloads(LoopbackOption.NAME, "placement", Placement.LOOPBACK.label()));
     }
     List<String> implied = impliedQuorums(replicas, zoned, majorities);
     if (quorums.isEmpty() && !implied.isEmpty()) {

@@ -9,6 +9,7 @@ import org.ackmark.bench.process.JvmAssignment;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Readings;
+import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.Timing;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -58,12 +59,14 @@ public final class MeterProfiler implements InternalProfiler {
     if (params.getType() == IterationType.MEASUREMENT) {
       writeFiles(measured);
     }
-    Latency latency = measured.times(Timing.SERVICE).latency();
+    LatencyHistogram times = measured.times(Timing.SERVICE);
+    Latency latency = times.latency();
     return results(
         measured
             .readings()
             .put(Metric.P50_NS, latency.p50Ns())
             .put(Metric.P99_NS, latency.p99Ns())
+            .put(Metric.CLIENT_P99_NS, times.clientP99Ns())
             .put(Metric.P999_NS, latency.p999Ns())
             .put(Metric.MAX_NS, latency.maxNs()));
   }

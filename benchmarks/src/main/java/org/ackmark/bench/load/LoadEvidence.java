@@ -28,9 +28,11 @@ record LoadEvidence(
   private static final int MIN_TAIL_FACTOR = 3;
 
   /** Returns the bottleneck of a load that missed its rate. */
-  Limit ofMissedRate(LogUse log, boolean senderWasBlocked) {
+  Limit ofMissedRate(LogUse log, Limit found, boolean senderWasBlocked) {
 
-    return senderWasBlocked ? machine.limitOfRate(log) : machine.limitOfLateSender(log);
+    return senderWasBlocked
+        ? machine.limitOfRate(log, found)
+        : machine.limitOfLateSender(log, found);
   }
 
   /**

@@ -22,8 +22,9 @@ import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Readings;
+import org.ackmark.results.summary.Bottleneck;
+import org.ackmark.results.summary.DiskUse;
 import org.ackmark.results.summary.HostBottleneck;
-import org.ackmark.wal.Level;
 import org.ackmark.wal.io.FileMethod;
 
 /**
@@ -53,9 +54,10 @@ record LoadMetrics(
   /** The last sync ends after the window, also at a rate that the device sustains. */
   private static final long WRITE_BACK_SLACK_NS = 250_000_000;
 
-  /** These explain the slow commits, which a host that explains the median does not. */
+  /** These settle what the slow commits waited for, whatever explains the median. */
   private static final Set<Limit.Cause> OF_SLOW_COMMITS =
       Set.of(
+          Limit.Cause.NONE,
           Limit.Cause.PAUSED_MACHINE,
           Limit.Cause.JVM_PAUSE,
           Limit.Cause.COMPILER,
@@ -128,13 +130,7 @@ record LoadMetrics(
         warmth
             .limit(builder.ok().cost(), maxCompilerCores())
             .filter(_ -> !overloaded)
-            .orElseGet(() -> warmth.withColdCache(limit(missed, before.referenceP50Ns()))));
-    Limit.Cause cause = builder.ok().limit().cause();
-    HostBottleneck.of(builder.ok())
-        .filter(_ -> missed || !OF_SLOW_COMMITS.contains(cause))
-        .filter(limit ->
-            limit.host() != null ? cause != Limit.Cause.NONE : cause == Limit.Cause.UNKNOWN)
-        .ifPresent(builder::limit);
+            .orElseGet(() -> warmth.withColdCache(limit(builder.ok(), missed))));
     slowWriteBack()
         .filter(_ -> !missed)
         .map(times ->
@@ -163,26 +159,33 @@ record LoadMetrics(
                 .formatted(Quantities.time(ns), Quantities.exactTime(windowNs)));
   }
 
-  private Limit limit(boolean missed, Long smallSyncNs) {
+  private Limit limit(Observation window, boolean missed) {
     LoadEvidence evidence = load.evidence();
     WatchedDisk.Calls calls = evidence.calls();
     double seconds = evidence.machine().elapsedNs() / 1e9;
     boolean seenWhole = log.replication().isEmpty() && log.provider().isEmpty();
     LogUse use =
         new LogUse(
+            DiskUse.of(window),
             calls.syncs() / seconds,
             seenWhole ? result().readings().count(Metric.WRITTEN_BYTES) / seconds : 0,
-            calls.totalNs() / 1e9 / seconds / log.shards(),
             calls.medianSyncNs(),
             calls.maxNs(),
-            smallSyncNs,
-            log.level() == Level.SYNCED,
             log.fileMethod().equals(Optional.of(FileMethod.MAPPED)),
-            seenWhole,
-            log.shards());
-    return missed
-        ? evidence.ofMissedRate(use, load.counts().getOrDefault("blockedSends", 0L) > 0)
-        : evidence.ofResponse(use, load.response(), plan.slo());
+            seenWhole);
+    Limit found = Bottleneck.of(window);
+    if (missed) {
+      return evidence.ofMissedRate(use, found, load.counts().getOrDefault("blockedSends", 0L) > 0);
+    }
+    // Only the leader's commits are traced. What they wait for elsewhere, the rule has to say.
+    Limit slow = evidence.ofResponse(use, load.response(), plan.slo());
+    boolean elsewhere =
+        !seenWhole
+            && found.cause() != Limit.Cause.UNKNOWN
+            && (slow.cause() == Limit.Cause.UNKNOWN
+                || HostBottleneck.of(window).map(Limit::host).isPresent()
+                || found.cause() == Limit.Cause.NETWORK);
+    return elsewhere && !OF_SLOW_COMMITS.contains(slow.cause()) ? found : slow;
   }
 
   /** Returns the point of a log at a rate; 0 if no rate was tried. */

@@ -7,9 +7,12 @@ import java.util.stream.Stream;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.Terms;
 import org.ackmark.results.answer.BackgroundComparison;
 import org.ackmark.results.answer.LoadCurve;
+import org.ackmark.results.summary.Sharing;
 import org.ackmark.results.tradeoff.LoadNames;
 
 /**
@@ -26,9 +29,27 @@ record LoadOutcome(
     List<Observation> observations,
     List<BackgroundComparison> background) {
 
-  /** Returns whether the log missed a rate that the user had given. */
+  /** Returns whether a log missed a given rate, for a reason other than sharing this machine. */
   boolean missedGivenRate() {
-    return !plan.needsCapacity() && variants.stream().anyMatch(VariantOutcome::missed);
+    return missedGivenRates().anyMatch(trial -> trial.missedBySharing(plan.slo()).isEmpty());
+  }
+
+  private Stream<RateTrial> missedGivenRates() {
+    return variants.stream().filter(_ -> !plan.needsCapacity()).flatMap(VariantOutcome::missed);
+  }
+
+  /** Says that a given rate was missed by replicas that share this machine; empty if none was. */
+  Optional<String> sharedMiss() {
+    return missedGivenRates()
+        .flatMap(trial ->
+            trial.missedBySharing(plan.slo()).stream()
+                .map(shared ->
+                    "%s at %s/s: %s."
+                        .formatted(
+                            Terms.INCONCLUSIVE,
+                            Quantities.number(trial.ratePerSecond()),
+                            Sharing.excuse(shared))))
+        .findFirst();
   }
 
   List<Objective> objectives() {
@@ -54,7 +75,7 @@ record LoadOutcome(
    */
   Outcome objective() {
     boolean allTried = plan.slo().isEmpty() ? !variants.isEmpty() : variants.size() == plan.rows();
-    Outcome ofRest = allTried ? Outcome.MET : Outcome.INCONCLUSIVE;
+    Outcome ofRest = allTried && sharedMiss().isEmpty() ? Outcome.MET : Outcome.INCONCLUSIVE;
     return Outcome.ofAll(
         Stream.concat(Stream.of(ofRest), objectives().stream().map(Objective::outcome)));
   }

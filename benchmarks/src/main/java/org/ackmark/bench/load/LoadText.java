@@ -6,12 +6,14 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.ackmark.bench.measure.StoreKeys;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.BackgroundComparison;
 import org.ackmark.results.answer.OverriddenSettings;
 import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.table.LoadTable;
+import org.ackmark.results.table.MachineLine;
 import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.TableStyle;
@@ -87,6 +89,11 @@ final class LoadText {
     Document text = new Document();
     outcome.objectives().forEach(it -> text.strong(it.sentence()));
     outcome.comparison().ifPresent(text::strong);
+    if (outcome.objectives().stream().noneMatch(it -> it.outcome() == Outcome.INCONCLUSIVE)) {
+      outcome.sharedMiss().ifPresent(text::strong);
+    }
+    MachineLine.in(outcome.results(), outcome.observations())
+        .ifPresent(line -> text.space().paragraph(line));
     boolean ranked = LoadRanking.appliesTo(outcome.names());
     if (ranked) {
       text.add(OpenLoadTable.document(outcome.names(), outcome.observations()));

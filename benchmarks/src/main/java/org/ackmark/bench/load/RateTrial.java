@@ -16,6 +16,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.Terms;
+import org.ackmark.results.summary.Sharing;
 import org.ackmark.results.verdict.Gap;
 
 /**
@@ -118,6 +119,12 @@ public record RateTrial(Observation observation, boolean disturbed) {
         : outcome;
   }
 
+  /** Returns what its replicas share, if it missed its rate or objective, and that may be why. */
+  public Optional<String> missedBySharing(Optional<Slo> slo) {
+    return Sharing.mayExplainMiss(observation, slo.map(Slo::lowestLimitNs).orElse(Long.MAX_VALUE))
+        .filter(_ -> outcome(slo.orElse(null)) == Outcome.NOT_MET);
+  }
+
   String inWords(Slo slo, boolean syncsDropped) {
     Status status = observation.status();
     if (status == Status.FAILED || status == Status.SKIPPED) {
@@ -135,7 +142,10 @@ public record RateTrial(Observation observation, boolean disturbed) {
                       case MET ->
                           syncsDropped ? Terms.INCONCLUSIVE + " (dropped syncs)" : Terms.PASSED;
                       case INCONCLUSIVE -> Terms.INCONCLUSIVE;
-                      case NOT_MET -> Terms.FAILED;
+                      case NOT_MET ->
+                          missedBySharing(Optional.of(slo)).isPresent()
+                              ? Terms.INCONCLUSIVE + " (shared machine)"
+                              : Terms.FAILED;
                     });
     return judged + mark + condition + verdict;
   }

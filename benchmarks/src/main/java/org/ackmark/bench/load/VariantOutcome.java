@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
@@ -16,6 +17,7 @@ import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
+import org.ackmark.results.summary.Sharing;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
@@ -107,6 +109,7 @@ record VariantOutcome(
         trials.stream()
             .filter(trial -> trial.ratePerSecond() == lowest)
             .filter(trial -> !had(trial, Interference.COMPILER))
+            .filter(trial -> trial.missedBySharing(slo).isEmpty())
             .anyMatch(trial -> trial.outcome(slo.orElse(null)) == Outcome.NOT_MET);
     boolean metOnce = trials.stream().anyMatch(trial -> trial.passed(slo.orElse(null)));
     return (sure && !metOnce) || violation(trials).isPresent()
@@ -219,6 +222,9 @@ record VariantOutcome(
     if (lostIn(trials).isPresent()) {
       return lostIn(trials).orElseThrow();
     }
+    if (sharing().isPresent()) {
+      return sharing().orElseThrow();
+    }
     long disturbed = trials.stream().filter(RateTrial::disturbed).count();
     long tooFew =
         trials.stream()
@@ -241,8 +247,17 @@ record VariantOutcome(
     return reasons.isEmpty() ? "the load failed" : String.join(", ", reasons);
   }
 
-  boolean missed() {
-    return trials.stream().anyMatch(trial -> trial.observation().status() == Status.MISSED);
+  /** Says that the replicas' shared machine may explain a miss; empty if it can't. */
+  private Optional<String> sharing() {
+    return trials.stream()
+        .flatMap(trial -> trial.missedBySharing(slo).stream())
+        .findFirst()
+        .map(Sharing::excuse);
+  }
+
+  /** Returns the trials that missed their rate. */
+  Stream<RateTrial> missed() {
+    return trials.stream().filter(trial -> trial.observation().status() == Status.MISSED);
   }
 
   /** Returns the trials that passed at the found rate. */

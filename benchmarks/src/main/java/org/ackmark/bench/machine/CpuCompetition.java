@@ -72,11 +72,24 @@ public final class CpuCompetition {
    * if it asked for less. Empty if the kernel does not tell, or one of its processes has ended.
    */
   public Optional<Double> percent() {
-    return first.flatMap(before ->
-        read().filter(now -> now.allTicks > before.allTicks).map(now -> percent(before, now)));
+    return use().map(Use::percent);
   }
 
-  private double percent(Reading before, Reading now) {
+  /**
+   * How the CPUs were used since the start.
+   *
+   * @param percent see {@link CpuCompetition#percent}
+   * @param busyNs the time in which the allowed CPUs were not idle, whoever used them
+   */
+  public record Use(double percent, long busyNs) {}
+
+  /** Is empty whenever {@link #percent} is. */
+  public Optional<Use> use() {
+    return first.flatMap(before ->
+        read().filter(now -> now.allTicks > before.allTicks).map(now -> use(before, now)));
+  }
+
+  private Use use(Reading before, Reading now) {
     long runningNs = 0;
     long waitingNs = 0;
     for (Map.Entry<String, Scheduled> thread : now.threads.entrySet()) {
@@ -90,7 +103,10 @@ public final class CpuCompetition {
     double roundingTicks = Math.sqrt(now.cpus + pids.size());
     double othersNs = (now.othersTicks - before.othersTicks - roundingTicks) * TICK_NS;
     double takenNs = saturatedShare * Math.max(0, Math.min(othersNs, (double) waitingNs));
-    return 100 * takenNs / Math.max(runningNs + takenNs, elapsedTicks * TICK_NS);
+    long busyTicks = now.allTicks - now.idleTicks - (before.allTicks - before.idleTicks);
+    return new Use(
+        100 * takenNs / Math.max(runningNs + takenNs, elapsedTicks * TICK_NS),
+        Math.max(0, busyTicks) * TICK_NS);
   }
 
   private Optional<Reading> read() {

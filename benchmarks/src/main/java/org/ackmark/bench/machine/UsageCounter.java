@@ -62,6 +62,11 @@ public record UsageCounter(Optional<BlockDevice> device, List<ProcessHandle> pro
         .findFirst();
   }
 
+  /** Returns the time since boot in which the device had requests; absent without such a device. */
+  public Optional<Long> deviceBusyNs() {
+    return device.flatMap(BlockDevice::counters).map(it -> it.busyMs() * 1_000_000);
+  }
+
   private OptionalLong cpuNs() {
     long sum = 0;
     for (ProcessHandle process : processes) {

@@ -20,6 +20,7 @@ import org.ackmark.bench.replicas.Forecast;
 import org.ackmark.bench.replicas.HostMeter;
 import org.ackmark.bench.replicas.Outage;
 import org.ackmark.bench.replicas.Replicas;
+import org.ackmark.bench.replicas.node.TimedDisk;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
@@ -47,6 +48,7 @@ final class Meter {
   private final MeasuredLog log;
   private final MeasuredDirectory directory;
   private final Optional<SyncCounter> syncs;
+  private final UsageCounter device;
   private final Readings lone;
   private final boolean sharesDisk;
   private final UsageMeter usage;
@@ -65,6 +67,7 @@ final class Meter {
     this.lone = loaded.lone();
     this.log = target.assignment().log();
     this.directory = MeasuredDirectory.of(Path.of(log.directory()));
+    this.device = UsageCounter.of(directory);
     this.usage = UsageMeter.of(target.assignment(), sharesDisk);
   }
 
@@ -195,16 +198,22 @@ final class Meter {
     Readings readings =
         iterationCounters()
             .since(ended.atBegin)
-            .put(Metric.LOST_CPU_PERCENT, lostCpu.percentSince(ended.cpuBefore))
-            .put(
-                Metric.CPU_COMPETITION_PERCENT,
-                ended.competition.flatMap(CpuCompetition::percent).orElse(null));
+            .put(Metric.LOST_CPU_PERCENT, lostCpu.percentSince(ended.cpuBefore));
+    double workedNs = Math.max(1, ended.work.activeNs());
+    ended
+        .competition
+        .flatMap(CpuCompetition::use)
+        .ifPresent(it ->
+            readings
+                .put(Metric.CPU_COMPETITION_PERCENT, it.percent())
+                .put(Metric.BUSY_CORES, it.busyNs() / workedNs));
     if (ended.counted != null) {
       ended.counted.values().forEach(readings::put);
     }
     lone.values().forEach(readings::put);
-
-    double workedNs = Math.max(1, ended.work.activeNs());
+    if (readings.count(Metric.TIMED_SYNCS) > 0) {
+      readings.divide(Metric.SYNC_SHARE, Metric.SYNC_NS, workedNs * target.shard().count());
+    }
     ended.compiler.ifPresent(
         time -> readings.put(Metric.COMPILER_CORES, time.runningNs() / workedNs));
     ended.phases.readings().values().forEach(readings::put);
@@ -232,6 +241,7 @@ final class Meter {
         .put(Metric.CPU_NS_PER_COMMIT, used.cpuNsPer(work.commits()))
         .put(Metric.CLIENT_CPU_PERCENT, ended.client == null ? null : ended.client.percent())
         .put(Metric.GENERATOR_CPU_NS, ended.busiestNs)
+        .put(Metric.CORES, cores())
         .put(Metric.SPARE_CORES, spareCores(used, workedNs))
         .put(Metric.SLOWEST_SHARD_SHARE, ended.balance.slowestShare())
         .put(Metric.WARM_UP_NS, warmUp.warmUpNs())
@@ -247,11 +257,15 @@ final class Meter {
         breakdown);
   }
 
+  private double cores() {
+    return Math.min(
+        Runtime.getRuntime().availableProcessors(), lostCpu.quota().orElse(Double.MAX_VALUE));
+  }
+
   private Double spareCores(Usage used, double workedNs) {
-    double cores =
-        Math.min(
-            Runtime.getRuntime().availableProcessors(), lostCpu.quota().orElse(Double.MAX_VALUE));
-    return used.cpuNs().isEmpty() ? null : Math.max(0, cores - used.cpuNs().getAsLong() / workedNs);
+    return used.cpuNs().isEmpty()
+        ? null
+        : Math.max(0, cores() - used.cpuNs().getAsLong() / workedNs);
   }
 
   private boolean lacksEpoll() {
@@ -301,8 +315,13 @@ final class Meter {
 
   /** Reads the counters whose growth counts only while the writers work. */
   private Readings workCounters() {
-    Readings now = MemoryCounters.read();
-
+    List<TimedDisk.Times> times =
+        shards.all().stream().map(it -> it.opened().diskTimes().get()).toList();
+    Readings now =
+        MemoryCounters.read()
+            .put(Metric.TIMED_SYNCS, times.stream().mapToLong(TimedDisk.Times::syncs).sum())
+            .put(Metric.SYNC_NS, times.stream().mapToLong(it -> it.syncNs() + it.writeNs()).sum())
+            .put(Metric.DEVICE_BUSY_NS, device.deviceBusyNs().orElse(null));
     if (!sharesDisk) {
       syncs.flatMap(SyncCounter::read).ifPresent(it -> now.put(Metric.DEVICE_SYNCS, it.withFua()));
       now.put(Metric.READ_BYTES, ProcessIo.readBytes().orElse(null));

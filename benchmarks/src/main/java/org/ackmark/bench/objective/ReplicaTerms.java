@@ -247,9 +247,8 @@ public record ReplicaTerms(
               .formatted(n));
     } else if (placement != Placement.HOSTS && n > 1) {
       notes.add(
-          "All %s replicas shared this disk. That ranks the settings, but does not predict the times"
-                  .formatted(n)
-              + " on separate machines; measure those with --hosts.");
+          "All %s replicas shared this machine, so separate hosts (--ssh) may be faster or slower."
+              .formatted(n));
     }
     boolean synced = replication.quorum().level() == Level.SYNCED;
     if (failures == Failures.ZONE && !synced) {

@@ -179,6 +179,11 @@ public record Slo(List<Term> terms) {
     return terms.stream().mapToLong(term -> term.statistic().minCount()).max().orElse(1);
   }
 
+  /** Returns the lowest of its limits. */
+  public long lowestLimitNs() {
+    return terms.stream().mapToLong(Term::limitNs).min().orElse(Long.MAX_VALUE);
+  }
+
   @Override
   public String toString() {
     return terms.stream().map(Term::toString).collect(Collectors.joining(","));

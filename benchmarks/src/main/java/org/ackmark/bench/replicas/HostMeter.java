@@ -143,23 +143,26 @@ public final class HostMeter {
         null,
         of.last.cpuNs() == null ? null : Math.min(of.last.cpus(), of.cpuNs / activeNs),
         of.last.cpus(),
-        Math.min(100, 100 * of.throttledNs / activeNs));
+        Math.min(100, 100 * of.throttledNs / activeNs),
+        null);
   }
 
-  /** Adds the probed bandwidth and round trip of each follower's link, which a run has stored. */
+  /** Adds what a run has stored about its links. */
   public static List<HostUse> withLinks(List<HostUse> hosts, RunDirectory run) {
-    List<MeasuredRoutes.ToHost> routes =
-        hosts.isEmpty() ? List.of() : MeasuredRoutes.read(run).routes();
-    return hosts.stream()
-        .map(host ->
-            routes.stream()
-                .filter(to -> to.node().equals(host.host()))
-                .findFirst()
-                .map(to ->
-                    host.withLink(
-                        to.atLeast() ? null : Double.valueOf((double) to.route().bytesPerSecond()),
-                        (double) to.route().roundTripNs()))
-                .orElse(host))
-        .toList();
+    if (hosts.isEmpty()) {
+      return hosts;
+    }
+    MeasuredRoutes routes = MeasuredRoutes.read(run);
+    List<HostUse> all = new ArrayList<>(hosts);
+    all.set(0, hosts.getFirst().withLinkCapacityBytesPerSecond(routes.togetherBytesPerSecond()));
+    for (MeasuredRoutes.ToHost to : routes.routes()) {
+      Double capacity = to.atLeast() ? null : Double.valueOf((double) to.route().bytesPerSecond());
+      all.replaceAll(host ->
+          host.host().equals(to.node())
+              ? host.withLink(capacity, (double) to.route().roundTripNs())
+                  .withNetworkInterface(to.networkInterface())
+              : host);
+    }
+    return all;
   }
 }

@@ -3,7 +3,11 @@ package org.ackmark.bench.replicas;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -114,7 +118,13 @@ record LinkProbe(TcpNetwork network, NodeId self, NodeId node, Duration timeout)
    * @throws IOException if the node does not answer
    */
   Bandwidth bandwidth(long roundTripNs) throws IOException, InterruptedException {
-    Stream stream = new Stream(roundTripNs);
+    return bandwidth(roundTripNs, List.of(node));
+  }
+
+  /** Like {@link #bandwidth(long)}, for the sum of several nodes, among which is this link's. */
+  Bandwidth bandwidth(long roundTripNs, List<NodeId> nodes)
+      throws IOException, InterruptedException {
+    Stream stream = new Stream(roundTripNs, nodes);
     network.thread().execute(stream::fill);
     var _ = stream.measured.await(stream.limitNs, TimeUnit.NANOSECONDS);
     Bandwidth bandwidth = stream.stop();
@@ -142,10 +152,12 @@ record LinkProbe(TcpNetwork network, NodeId self, NodeId node, Duration timeout)
     private final StreamRate rate;
     private final List<ThreadTime> here = new ArrayList<>(); // at the end of each slice
     private final List<ThreadTime> there = new ArrayList<>();
+    private final Map<NodeId, Long> inFlightTo = new HashMap<>();
     private long inFlightBytes;
     private Bandwidth result; // null until stopped
 
-    Stream(long roundTripNs) {
+    Stream(long roundTripNs, List<NodeId> nodes) {
+      nodes.forEach(each -> inFlightTo.put(each, 0L));
       rate = new StreamRate(System.nanoTime(), roundTripNs);
       // Half a slice more, because each ends only with the next reply.
       limitNs = Math.min(MAX_STREAM_NS, STREAM_SLICES * rate.sliceNs() + rate.sliceNs() / 2);
@@ -154,13 +166,16 @@ record LinkProbe(TcpNetwork network, NodeId self, NodeId node, Duration timeout)
     synchronized void fill() {
       while (result == null && inFlightBytes < rate.windowBytes()) {
         int bytes = (int) Math.min(NicProbe.STREAM_BYTES, rate.windowBytes() / MESSAGES_IN_FLIGHT);
+        NodeId to = Collections.min(inFlightTo.keySet(), Comparator.comparing(inFlightTo::get));
+        inFlightTo.merge(to, (long) bytes, Long::sum);
         inFlightBytes += bytes;
         EchoMessage request = new EchoMessage.Ask(payloads.next().slice().limit(bytes), 0);
-        network.send(self, node, request, (_, _) -> acknowledged(bytes));
+        network.send(self, to, request, (_, _) -> acknowledged(to, bytes));
       }
     }
 
-    private synchronized void acknowledged(int bytes) {
+    private synchronized void acknowledged(NodeId by, int bytes) {
+      inFlightTo.merge(by, (long) -bytes, Long::sum);
       inFlightBytes -= bytes;
       if (result == null && rate.acknowledged(System.nanoTime(), bytes)) {
         endSlice();

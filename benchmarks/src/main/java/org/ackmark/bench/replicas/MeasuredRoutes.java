@@ -1,6 +1,10 @@
 package org.ackmark.bench.replicas;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,9 +28,11 @@ import org.ackmark.results.files.RunDirectory;
  *
  * @param routes one entry for each host that answered, ordered by replica number; empty without
  *     hosts
+ * @param togetherBytesPerSecond the bandwidth to all of them at once, which this machine's own link
+ *     may limit; absent with one host, or if the probe could not fill the links. Since 1.10
  */
-public record MeasuredRoutes(List<ToHost> routes) {
-  static final MeasuredRoutes NONE = new MeasuredRoutes(List.of());
+public record MeasuredRoutes(List<ToHost> routes, Double togetherBytesPerSecond) {
+  static final MeasuredRoutes NONE = new MeasuredRoutes(List.of(), null);
 
   private static final String FILE = "routes.json";
 
@@ -38,8 +44,10 @@ public record MeasuredRoutes(List<ToHost> routes) {
    *     minus the median. Bandwidth is the payload that one connection carries towards the host
    * @param atLeast whether the link may carry more: the probe was limited by a CPU, or its rate did
    *     not settle. Earlier releases did not find that out, so it is true for their runs
+   * @param networkInterface this machine's interface towards the host; absent if not known
    */
-  public record ToHost(String node, String zone, Route route, Boolean atLeast) {
+  public record ToHost(
+      String node, String zone, Route route, Boolean atLeast, String networkInterface) {
     public ToHost {
       atLeast = atLeast == null || atLeast;
     }
@@ -50,8 +58,8 @@ public record MeasuredRoutes(List<ToHost> routes) {
   }
 
   /**
-   * Measures the route to each host, one after another. Blocks for three to five seconds for each,
-   * and a few more on a very long or narrow link.
+   * Measures the route to each host, and then to all at once. Blocks for three to five seconds for
+   * each, and a few more on a very long or narrow link.
    *
    * @throws IOException if a node in a zone does not answer
    */
@@ -71,9 +79,39 @@ public record MeasuredRoutes(List<ToHost> routes) {
       LinkProbe.RoundTrip cold = idle.get(node);
       LinkProbe.RoundTrip trip = warm.medianNs() < cold.medianNs() ? warm : cold;
       Route route = new Route(trip.medianNs(), trip.jitterNs(), bandwidth.bytesPerSecond());
-      routes.add(new ToHost(node.name(), host(hosts, node).zone(), route, bandwidth.atLeast()));
+      Hosts.Host host = host(hosts, node);
+      routes.add(
+          new ToHost(node.name(), host.zone(), route, bandwidth.atLeast(), interfaceTo(host)));
     });
-    return new MeasuredRoutes(routes);
+    boolean filled = routes.size() > 1 && routes.stream().noneMatch(ToHost::atLeast);
+    long farthestNs = routes.stream().mapToLong(it -> it.route.roundTripNs()).max().orElse(0);
+    return new MeasuredRoutes(routes, filled ? together(hosts, again.keySet(), farthestNs) : null);
+  }
+
+  /** Returns null if a host fails, which the next request reports. */
+  private static Double together(Hosts hosts, Set<NodeId> some, long roundTripNs)
+      throws IOException, InterruptedException {
+    try (RemoteNodes nodes =
+        HostList.connect(hosts, some.stream().map(node -> host(hosts, node)).toList())) {
+      for (NodeId node : some) {
+        nodes.ask(node, new ControlMessage.TimeNetwork());
+      }
+      LinkProbe.Bandwidth sum = nodes.probe().link().bandwidth(roundTripNs, nodes.elsewhere());
+      return sum.atLeast() ? null : Double.valueOf((double) sum.bytesPerSecond());
+    } catch (NodeException e) {
+      return null;
+    }
+  }
+
+  /** Connecting a datagram socket asks the routing table, and sends nothing. */
+  private static String interfaceTo(Hosts.Host host) {
+    try (DatagramSocket socket = new DatagramSocket()) {
+      socket.connect(new InetSocketAddress(host.host(), host.port()));
+      NetworkInterface found = NetworkInterface.getByInetAddress(socket.getLocalAddress());
+      return found == null ? null : found.getName();
+    } catch (SocketException e) {
+      return null; // the name serves only to describe the run
+    }
   }
 
   private interface Pass<T> {

@@ -14,9 +14,7 @@ import org.ackmark.bench.session.ObservationFactory;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Conditions;
-import org.ackmark.results.Cost;
 import org.ackmark.results.CpuLoss;
-import org.ackmark.results.Guarantee;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
@@ -25,7 +23,6 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Readings;
 import org.ackmark.results.Status;
 import org.ackmark.results.answer.StoreRace;
-import org.ackmark.results.summary.HostBottleneck;
 
 /**
  * The raw result of one measurement, as reported by the benchmark JVM. The result is checked for
@@ -106,19 +103,25 @@ record ObservationAttempt(
   @Override
   public void explain(ObservationBuilder builder, Floors before) {
     Observation measured = builder.ok();
-    Cost cost = measured.cost();
-    Optional<Limit> ofHosts = Optional.empty();
-    if (cost.commits() != null) {
-      ofHosts = HostBottleneck.of(measured);
-      Limit found =
-          ofHosts.orElseGet(
-              () -> limit.of(log, cost, result, syncNs(cost, before), before.referenceP50Ns()));
-      builder.limit(result.warmth().map(it -> it.withColdCache(found)).orElse(found));
+    if (measured.cost().commits() == null) {
+      outside(measured).ifPresent(builder::limit);
+      return;
     }
-    if (ofHosts.map(Limit::host).isEmpty()) { // else that host is the slower
-      result.warmth().flatMap(it -> it.limit(cost, maxCompilerCores())).ifPresent(builder::limit);
-    }
-    CpuLoss.limit(measured).ifPresent(builder::limit);
+    Limit found = limit.of(log, measured);
+    // A full link or a slow disk stays the limit, whatever else wanted the CPUs.
+    boolean needsCpu =
+        found.cause() == Limit.Cause.UNKNOWN
+            || found.causes().stream().anyMatch(Limit.Cause::isCpu);
+    builder.limit(
+        outside(measured)
+            .filter(_ -> needsCpu && found.cause() != Limit.Cause.CPU_QUOTA)
+            .orElse(result.warmth().map(it -> it.withColdCache(found)).orElse(found)));
+  }
+
+  /** Returns other processes or the JIT compiler, if they took the CPU. */
+  private Optional<Limit> outside(Observation measured) {
+    return CpuLoss.limit(measured)
+        .or(() -> result.warmth().flatMap(it -> it.limit(measured.cost(), maxCompilerCores())));
   }
 
   /**
@@ -146,22 +149,6 @@ record ObservationAttempt(
       double keysPerSecond = subject.point().value(Parameter.KEYS) * NS_PER_SECOND / ns;
       builder.metric("snapshotNs", (double) ns).metric("keysPerSecond", keysPerSecond);
     }
-  }
-
-  /**
-   * Returns the probed time of a sync like the log's; null if commits do not wait just for that.
-   */
-  private Double syncNs(Cost cost, Floors floors) {
-    Long smallNs = diskBeforeNs != null ? diskBeforeNs : floors.referenceP50Ns();
-    if (subject.log().guarantee() != Guarantee.POWER_LOSS
-        || subject.log().replication().isPresent()
-        || cost.syncsPerCommit() == null
-        || smallNs == null) {
-      return null;
-    }
-    // The floor is that of a group of all writers, so it fits only groups of about that size.
-    boolean fullGroups = cost.syncsPerCommit() * subject.point().writers() <= 2;
-    return fullGroups ? floorNs(floors).orElse(smallNs) : smallNs.doubleValue();
   }
 
   /** Returns commits per second as a share of writers ÷ floor; null if there is no floor. */

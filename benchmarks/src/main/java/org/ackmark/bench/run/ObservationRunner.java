@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -257,8 +256,7 @@ record ObservationRunner(
               || sustains);
       parts.done(resultFile, subject.fileName());
     }
-    ClosedLoopBottleneck limit =
-        ClosedLoopBottleneck.in(files.folder, Optional.ofNullable(replicaHosts));
+    ClosedLoopBottleneck limit = ClosedLoopBottleneck.in(files.folder);
     return new ObservationAttempt(
         subject, files.log, files.startedAt, null, result, null, null, limit);
   }

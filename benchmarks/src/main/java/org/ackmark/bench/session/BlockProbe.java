@@ -29,6 +29,10 @@ public final class BlockProbe {
   /** Shows whether O_DIRECT can be used at all. */
   private static final Setting DIRECT_REFERENCE = new Setting(ProbeMethod.DIRECT_DSYNC, 4096, 1);
 
+  /** Beside the reference, it tells the disk's bandwidth from its sync time. It is taken once. */
+  static final Setting LARGE = new Setting(ProbeMethod.FDATASYNC, 256 << 10, 1);
+
+  private static final long LARGE_FILE_BYTES = 16L << 20;
   private static final long SLICE_NS = 250_000_000;
   private static final long FILE_BYTES = 64L << 20;
   private static final long SLICE_BYTES = 32L << 20;
@@ -39,6 +43,7 @@ public final class BlockProbe {
   private int lastBlock = -1;
   private Probe.Repeatable reference; // null until it is taken in place, like the next field
   private List<ProbePoint> others;
+  private List<ProbePoint> large; // null before the first probe
 
   public BlockProbe(Path directory, Collection<Setting> others) {
     this.directory = MeasuredDirectory.of(directory);
@@ -72,7 +77,7 @@ public final class BlockProbe {
 
   /** Probes the device before a block, counted from 0. */
   public Floors take(int block) throws IOException {
-    return new Floors(record(block, () -> new Probe(directory, plan).run(Probe.Progress.none())));
+    return withLarge(block, () -> new Probe(directory, plan).run(Probe.Progress.none()), List.of());
   }
 
   /**
@@ -86,7 +91,18 @@ public final class BlockProbe {
       others = record(block, () -> new Probe(directory, plan(once)).run(Probe.Progress.none()));
       reference = new Probe(MeasuredDirectory.of(folder), plan(List.of(REFERENCE))).keepingFiles();
     }
-    return new Floors(Stream.concat(record(block, reference).stream(), others.stream()).toList());
+    return withLarge(block, reference, others);
+  }
+
+  private Floors withLarge(int block, Probe.Repeatable probe, List<ProbePoint> earlier)
+      throws IOException {
+    if (large == null) {
+      ProbePlan once =
+          new ProbePlan(List.of(LARGE), 1, SLICE_NS, LARGE_FILE_BYTES, LARGE_FILE_BYTES);
+      large = new Probe(directory, once).run(Probe.Progress.none()).points();
+    }
+    return new Floors(
+        Stream.of(record(block, probe), earlier, large).flatMap(List::stream).toList());
   }
 
   private List<ProbePoint> record(int block, Probe.Repeatable probe) throws IOException {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.probe.ProbeMethod;
+import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.wal.io.FileMethod;
@@ -32,7 +33,23 @@ public record Floors(List<ProbePoint> points) {
 
   /** Returns the median time of the reference write; null if not measured. */
   public Long referenceP50Ns() {
-    return measured(BlockProbe.REFERENCE.method(), BlockProbe.REFERENCE.sizeBytes())
+    return p50Ns(BlockProbe.REFERENCE);
+  }
+
+  /** Returns the disk's bandwidth; null if not measured, or a large write took no longer. */
+  public Double bytesPerSecond() {
+    Long smallNs = referenceP50Ns();
+    Long largeNs = p50Ns(BlockProbe.LARGE);
+    return smallNs == null || largeNs == null || largeNs <= smallNs
+        ? null
+        : (Double)
+            (1e9
+                * (BlockProbe.LARGE.sizeBytes() - BlockProbe.REFERENCE.sizeBytes())
+                / (largeNs - smallNs));
+  }
+
+  private Long p50Ns(Setting setting) {
+    return measured(setting.method(), setting.sizeBytes())
         .map(p ->
             p.latency().p50Ns() != null
                 ? p.latency().p50Ns()

@@ -112,6 +112,7 @@ public final class ObservationFactory {
         .latency(result.latency())
         .hosts(result.hosts())
         .breakdown(result.breakdown());
+    readings.put(Metric.PROBED_BYTES_PER_SECOND, before.bytesPerSecond());
     attempt.describe(builder, readings, before, after);
     attempt.log().keepCounted(readings);
     Optional<String> violation = CountedSyncs.violation(builder.readings(readings).ok());

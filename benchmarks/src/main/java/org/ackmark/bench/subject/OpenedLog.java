@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.Replicas;
+import org.ackmark.bench.replicas.node.TimedDisk;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.spi.ForeignStore;
@@ -25,9 +26,22 @@ import org.ackmark.wal.store.StoreOptions;
  * @param replicas the replicas; null if there is no replication
  * @param counters returns the counters summed over all replicas, and blocks until the replicas have
  *     answered
+ * @param diskTimes returns how long the log in this process has waited for its disk; 0 for a log
+ *     that is not timed
  */
-public record OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<WalCounters> counters)
+public record OpenedLog(
+    Wal log,
+    KeyValue store,
+    Replicas replicas,
+    Supplier<WalCounters> counters,
+    Supplier<TimedDisk.Times> diskTimes)
     implements AutoCloseable {
+
+  /** Creates a log or store whose disk is not timed. */
+  public OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<WalCounters> counters) {
+    this(log, store, replicas, counters, () -> TimedDisk.Times.NONE);
+  }
+
   /** Opens a bare log, or a store that takes snapshots only on request. */
   public static OpenedLog of(MeasuredLog measured, Disks disks, boolean store)
       throws IOException, InterruptedException {
@@ -37,18 +51,20 @@ public record OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<Wal
   /** Opens a log. Starts its replicas where they belong; closing the result ends them. */
   public static OpenedLog log(MeasuredLog measured, Disks disks)
       throws IOException, InterruptedException {
+    TimedDisks timed = new TimedDisks(disks, measured.ownFolder());
     if (measured.replication() != null) {
-      return on(replicas(measured, disks), Optional.empty());
+      return on(replicas(measured, timed), Optional.empty()).timedBy(timed);
     }
-    Wal log = measured.spec().open(measured.folder(), disks);
-    return new OpenedLog(log, null, null, log::counters);
+    Wal log = measured.spec().open(measured.folder(), timed);
+    return new OpenedLog(log, null, null, log::counters, timed::times);
   }
 
   /** Opens a store like {@link #log}. The options apply to Ackmark's store on a log. */
   public static OpenedLog store(MeasuredLog measured, Disks disks, StoreOptions options)
       throws IOException, InterruptedException {
+    TimedDisks timed = new TimedDisks(disks, measured.ownFolder());
     if (measured.replication() != null) {
-      return on(replicas(measured, disks), Optional.of(options));
+      return on(replicas(measured, timed), Optional.of(options)).timedBy(timed);
     }
     Optional<StoreProvider> foreign = measured.spec().provider().flatMap(LogProvider::store);
     if (foreign.isPresent()) {
@@ -59,8 +75,8 @@ public record OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<Wal
       throw new IOException("log=" + measured.foreignLog() + " has no store in this build");
     }
     LogStore store =
-        LogStore.open(disks.in(measured.folder()), LogOpener.of(measured.options()), options);
-    return new OpenedLog(null, store, null, store::counters);
+        LogStore.open(timed.in(measured.folder()), LogOpener.of(measured.options()), options);
+    return new OpenedLog(null, store, null, store::counters, timed::times);
   }
 
   /** Opens Ackmark's store on any log. A third-party log must be new. */
@@ -73,6 +89,10 @@ public record OpenedLog(Wal log, KeyValue store, Replicas replicas, Supplier<Wal
         (_, _) -> new NumberedLog(measured.spec(), measured.folder().resolve("records"));
     LogStore store = LogStore.open(disks.in(measured.folder().resolve("snapshots")), log, options);
     return new OpenedLog(null, store, null, store::counters);
+  }
+
+  private OpenedLog timedBy(TimedDisks disks) {
+    return new OpenedLog(log, store, replicas, counters, disks::times);
   }
 
   private static Replicas replicas(MeasuredLog measured, Disks disks)

@@ -12,6 +12,7 @@ import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.results.Limit;
 import org.ackmark.results.ProbePoint;
+import org.ackmark.results.summary.DiskUse;
 
 /**
  * Finds out what limits commit throughput, by writing one commit at a time while monitoring the
@@ -54,19 +55,17 @@ final class BottleneckTrial implements Probe.Progress {
       return null;
     }
     double syncs = point.opsPerSecond();
+    DiskUse disk = new DiskUse(1, 1e9 / syncs, point.sizeBytes(), 1e9 / syncs, 0, 1);
     LogUse log =
         new LogUse(
+            disk,
             syncs,
             syncs * point.sizeBytes(),
-            1,
             point.latency().p50Ns(),
             point.latency().maxNs(),
-            null,
-            true,
             plan.settings().getFirst().method() == ProbeMethod.MMAP_MSYNC,
-            true,
-            1);
-    return use.limitOfRate(log);
+            true);
+    return use.limitOfRate(log, disk.limit());
   }
 
   @Override

@@ -26,6 +26,7 @@ import org.ackmark.results.verdict.Gap;
  * @param histogram the histogram of all response times, which callers must not modify; null if it
  *     was not loaded
  * @param unsentSize see {@link RateTrial#unsentSize}
+ * @param sharing what its replicas share, if it missed the objective and that may be why
  */
 @RecordBuilder
 record LoadTestResult(
@@ -36,7 +37,8 @@ record LoadTestResult(
     boolean disturbed,
     Interference interference,
     LatencyHistogram histogram,
-    Optional<Gap> unsentSize)
+    Optional<Gap> unsentSize,
+    Optional<String> sharing)
     implements LoadTestResultBuilder.With {
   /** The response time of a failed load; longer than any recorded time. */
   static final long FAILED_NS = 1_000_000_000_000_000L;
@@ -47,7 +49,16 @@ record LoadTestResult(
   /** Creates a load without interference and without a histogram. */
   LoadTestResult(
       int number, long ratePerSecond, Latency response, String problem, boolean disturbed) {
-    this(number, ratePerSecond, response, problem, disturbed, null, null, Optional.empty());
+    this(
+        number,
+        ratePerSecond,
+        response,
+        problem,
+        disturbed,
+        null,
+        null,
+        Optional.empty(),
+        Optional.empty());
   }
 
   static LoadTestResult of(RateTrial trial, Optional<Slo> slo, LatencyHistogram histogram) {
@@ -65,7 +76,8 @@ record LoadTestResult(
         trial.disturbed(),
         Interference.of(observation).orElse(null),
         histogram,
-        trial.unsentSize(slo));
+        trial.unsentSize(slo),
+        trial.missedBySharing(slo));
   }
 
   /**

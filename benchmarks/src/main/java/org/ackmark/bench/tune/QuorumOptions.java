@@ -3,6 +3,7 @@ package org.ackmark.bench.tune;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.command.Formerly;
+import org.ackmark.bench.command.LoopbackOption;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.PlacementOptions;
 import org.ackmark.bench.command.TypedOptions;
@@ -53,6 +54,7 @@ final class QuorumOptions {
   private List<Level> levels;
 
   @Mixin private PlacementOptions places = new PlacementOptions(1);
+  @Mixin private LoopbackOption loopback = new LoopbackOption();
   @Mixin private ZoneOptions zones = new ZoneOptions();
 
   HostSource source() {
@@ -83,6 +85,7 @@ final class QuorumOptions {
           "--ssh",
           "--processes",
           "--namespaces",
+          "--loopback",
           "--zones");
       return Optional.empty();
     }
@@ -92,7 +95,8 @@ final class QuorumOptions {
               .formatted(asked));
     }
     Placement placement =
-        places.placement() == Placement.ONE_PROCESS && places.link().emulated()
+        loopback.applies(typed)
+                || (places.placement() == Placement.ONE_PROCESS && places.link().emulated())
             ? Placement.LOOPBACK
             : places.placement();
     ReplicaTerms terms =

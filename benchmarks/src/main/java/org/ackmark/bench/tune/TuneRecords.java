@@ -17,6 +17,7 @@ import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.stats.Interval;
+import org.ackmark.results.summary.Sharing;
 import org.ackmark.results.tune.Alternative;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneResultBuilder;
@@ -48,16 +49,29 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
               evidence.passed() ? null : "The load tests passed, but " + evidence.sentence() + ".";
           case INCONCLUSIVE -> openAnswer(setting);
           case NOT_MET ->
-              tuning.delayMayHelp()
-                  ? "The search had no time to try fewer syncs (a longer group commit delay). Try"
-                      + " again with a larger --time."
-                  : null;
+              sharing(setting).isPresent()
+                  ? sharing(setting).get()
+                  : tuning.delayMayHelp()
+                      ? "The search had no time to try fewer syncs (a longer group commit delay)."
+                          + " Try again with a larger --time."
+                      : null;
         };
     return new Alternative(
         setting.candidate().alternative(),
         settle == null ? setting.outcome() : Outcome.INCONCLUSIVE,
         verified(setting, Place.NEAREST),
         settle);
+  }
+
+  /** No machine excuses a setting that breaks its guarantee, or whose log fails. */
+  private static Optional<String> sharing(VerifiedSetting setting) {
+    List<String> shared = setting.loads().stream().flatMap(it -> it.sharing().stream()).toList();
+    return shared.isEmpty()
+            || setting.brokenPromise() != null
+            || setting.loads().stream().anyMatch(LoadTestResult::failed)
+        ? Optional.empty()
+        : Optional.of(
+            "It missed the objective here, but " + Sharing.excuse(shared.getLast()) + ".");
   }
 
   /** Returns the verdicts of all alternatives, also of those that had no setting to try. */

@@ -32,11 +32,14 @@ final class UsageText {
     return text.paragraph(
             "To measure it again, add any other options of your load, such as --dir, to:")
         .line(
-            "    ackmark load --rate %s/s %s%s \\"
+            "    ackmark load --rate %s/s %s%s%s \\"
                 .formatted(
                     best.ratePerSecond(),
                     records(run),
-                    result.storeKeys() != null ? " --store" : ""))
+                    result.storeKeys() != null ? " --store" : "",
+                    run.profile().path("placement").asText().equals("loopback")
+                        ? " --loopback"
+                        : ""))
         .line("        --tuned " + Shell.word(file));
   }
 

@@ -178,7 +178,7 @@ class CompareCommandTest {
     assertFault("observations.jsonl:1", "gate", torn.toString());
     Path other = paired("other", 1);
     Path json = other.resolve("run.json");
-    Files.writeString(json, Files.readString(json).replaceFirst("\"1\\.\\d\"", "\"2.0\""));
+    Files.writeString(json, Files.readString(json).replaceFirst("\"1\\.\\d+\"", "\"2.0\""));
     assertFault("schemaVersion 2.0", "gate", other.toString());
   }
 

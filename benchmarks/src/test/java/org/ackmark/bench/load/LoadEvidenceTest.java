@@ -10,6 +10,7 @@ import org.ackmark.bench.machine.limit.Samples;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Limit.Cause;
+import org.ackmark.results.summary.DiskUse;
 import org.junit.jupiter.api.Test;
 
 /** The slower half waits for the device, the slowest 1 % in the queue, the slowest for a roll. */
@@ -26,7 +27,9 @@ class LoadEvidenceTest {
                 Slo.Statistic.P50, Samples.slow(p50Ns, Map.of("DEVICE", 500L)),
                 Slo.Statistic.P99, Samples.slow(p99Ns, Map.of("QUEUE", 10L)),
                 Slo.Statistic.MAX, Samples.slow(response.maxNs(), Map.of("ROLL", 1L))));
-    LogUse log = new LogUse(100, 1e6, 0.9, p50Ns, p50Ns, p50Ns, true, false, true, 1);
+    LogUse log =
+        new LogUse(
+            new DiskUse(0.9, 9e6, 1e4, (double) p50Ns, 0, 1), 100, 1e6, p50Ns, p50Ns, false, true);
     return evidence.ofResponse(log, response, Optional.ofNullable(slo).map(Slo::parse)).cause();
   }
 

@@ -36,6 +36,7 @@ import org.ackmark.results.Readings;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.summary.DiskUse;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +102,8 @@ class LoadTextTest {
             .put(Metric.SYNCS, 500)
             .put(Metric.WRITTEN_BYTES, 10_000_000)
             .put(Metric.DEVICE_FLUSHES, 500)
+            .put(Metric.SYNC_SHARE, 0.8)
+            .put(Metric.MEAN_SYNC_NS, 8_000_000)
             .put(Metric.COMPILER_CORES, warmth.compilerCores())
             .put(Metric.WARM_UP_NS, warmth.warmUpNs())
             .put(Metric.WARM_UP_COMMITS, warmth.warmUpCommits())
@@ -233,7 +236,8 @@ class LoadTextTest {
             Samples.stalled(5_000_000_000L, 0, 0, 0, 0.5),
             new WatchedDisk.Calls(500, 1_000_000L, 2_000L, 3_000),
             Map.of(Slo.Statistic.P99, Samples.slow(3_000_000, Map.of("QUEUE", 100L))));
-    LogUse log = new LogUse(100, 1000, 0.1, 2_000L, 3_000L, 2_000L, true, false, true, 1);
+    LogUse log =
+        new LogUse(new DiskUse(0.1, 1e6, 10, 2_000, 0, 1), 100, 1000, 2_000L, 3_000L, false, true);
     assertNull(queued.ofResponse(log, response, Optional.of(Slo.parse("p99<10ms"))).advice());
     assertEquals(
         "Lower the request rate or the group commit delay.",

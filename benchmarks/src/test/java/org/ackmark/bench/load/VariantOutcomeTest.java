@@ -3,6 +3,7 @@ package org.ackmark.bench.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
+import org.ackmark.results.Replication;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.wal.Variant;
@@ -124,5 +126,15 @@ class VariantOutcomeTest {
     assertEquals(expected, outcome.outcome());
     assertEquals(
         expected != Outcome.MET, outcome.objective("group", false).toString().contains("2500 s"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"loopback, INCONCLUSIVE", "hosts, NOT_MET"})
+  void shouldNotDenyAnObjectiveThatSeparateHostsMayMeet(String placement, Outcome expected) {
+    Observation alone = trial(800, 900, Cause.SHARED_DISK).observation();
+    Map<String, Object> params = new HashMap<>(alone.point().params().values());
+    params.putAll(new Replication("log", 3, 2, 2, "SYNCED", placement).parameters());
+    Observation replicated = alone.withPoint(alone.point().with(Parameters.of(params)));
+    assertEquals(expected, outcome(OptionalLong.empty(), new RateTrial(replicated, false)));
   }
 }

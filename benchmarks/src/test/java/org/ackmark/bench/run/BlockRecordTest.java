@@ -88,7 +88,7 @@ class BlockRecordTest {
                 null, new Readings(metrics), Latency.none(), null, List.of(), Breakdown.NONE),
             null,
             null,
-            new ClosedLoopBottleneck(2, null, new WriteCaps(null, null), false, false))
+            new ClosedLoopBottleneck(2, null, new WriteCaps(null, null), false))
         .between(
             syncs ? Long.valueOf(disturbed ? 10 * USUAL_NS : USUAL_NS) : null,
             syncs ? Long.valueOf(USUAL_NS) : null);

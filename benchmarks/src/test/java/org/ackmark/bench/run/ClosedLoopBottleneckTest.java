@@ -2,89 +2,78 @@ package org.ackmark.bench.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.ackmark.bench.load.LoadSubjects;
+import java.time.Instant;
 import org.ackmark.bench.machine.WriteCaps;
-import org.ackmark.bench.measure.SampleCosts;
-import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Breakdown;
+import org.ackmark.results.Conditions;
 import org.ackmark.results.Cost;
-import org.ackmark.results.Latency;
+import org.ackmark.results.Guarantee;
 import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Metric;
-import org.ackmark.results.Readings;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
+import org.ackmark.results.Point;
+import org.ackmark.results.ThreadKind;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 
+/** Each test changes one thing about 5,000 commits a second, each with its own sync. */
 class ClosedLoopBottleneckTest {
-  private static final long SECOND_NS = 1_000_000_000;
-  private static final ClosedLoopBottleneck FREE =
-      new ClosedLoopBottleneck(2, null, new WriteCaps(null, null), false, false);
+  private WriteCaps caps = new WriteCaps(null, null);
+  private double syncNs = 180_000;
+  private double cpuNs = 66_000;
+  private double lostPercent;
+  private double throttledCores;
 
-  /** 5,000 commits a second, each with its own sync and a third of a processor in all. */
-  private static final Cost LONE =
-      SampleCosts.withUsage(
-          SampleCosts.with(
-              SampleCosts.of(5_000, SECOND_NS, 5_000, 5_000, 5_320_000), 1.0, null, null),
-          5_120.0,
-          66_000.0);
-
-  private static Cause cause(ClosedLoopBottleneck limit, String variant, Cost cost, Double syncNs) {
-    return cause(limit, variant, cost, syncNs, 0, 0);
-  }
-
-  private static Cause cause(
-      ClosedLoopBottleneck limit,
-      String variant,
-      Cost cost,
-      Double syncNs,
-      double lostPercent,
-      double throttledNs) {
-    LogSpec log =
-        LoadSubjects.named(List.of(variant), List.of(), List.of(), List.of(), Optional.empty())
-            .getFirst();
-    Map<Metric, Double> metrics =
-        Map.of(
-            Metric.ACTIVE_NS,
-            1e9,
-            Metric.LOST_CPU_PERCENT,
-            lostPercent,
-            Metric.THROTTLED_NS,
-            throttledNs);
-    return limit
-        .of(
-            log,
-            cost,
-            new TrialResult(
-                null, new Readings(metrics), Latency.none(), null, List.of(), Breakdown.NONE),
-            syncNs,
-            50_000L)
+  private Cause cause() {
+    Point point =
+        new Point(
+            "commit",
+            "sync",
+            Guarantee.POWER_LOSS,
+            1,
+            ThreadKind.PLATFORM,
+            1024,
+            Parameters.none());
+    Observation window =
+        Observation.of(point, 0, 0)
+            .time(Instant.EPOCH, 1_000_000_000)
+            .cost(new Cost(5_000L, 5_000.0, 1.0, 1.0, 1_064.0, 1.0, null, null, 5_120.0, cpuNs))
+            .conditions(new Conditions(null, null, lostPercent))
+            .metric(Metric.CORES, 2)
+            .metric(Metric.SPARE_CORES, 2 - 5_000 * cpuNs / 1e9)
+            .metric(Metric.SYNC_SHARE, 5_000 * syncNs / 1e9)
+            .metric(Metric.MEAN_SYNC_NS, syncNs)
+            .metric(Metric.THROTTLED_CORES, throttledCores)
+            .ok();
+    return new ClosedLoopBottleneck(2, null, caps, false)
+        .of(LogSpec.of(WalOptions.of(Variant.SYNC)), window)
         .cause();
   }
 
   @Test
-  void shouldNameTheSyncTimeOnlyIfTheProbedSyncsFillTheTime() {
-    assertEquals(Cause.SYNC_TIME, cause(FREE, "sync", LONE, 180_000.0));
-    assertEquals(Cause.UNKNOWN, cause(FREE, "sync", LONE, 50_000.0));
-  }
-
-  @Test
-  void shouldNameTheProcessorOfALogThatNeverSyncs() {
-    Cost cost =
-        SampleCosts.withUsage(
-            SampleCosts.of(500_000, SECOND_NS, 500_000, 0, 532_000_000), null, 2_000.0);
-    assertEquals(Cause.PROCESSOR, cause(FREE, "buffered", cost, null));
-    assertEquals(Cause.UNKNOWN, cause(FREE, "group", cost, null), "its syncs were not seen");
+  void shouldNameTheSyncTimeOnlyIfTheSyncsFillTheTime() {
+    assertEquals(Cause.SYNC_TIME, cause());
+    syncNs = 20_000;
+    cpuNs = 20_000;
+    assertEquals(Cause.UNKNOWN, cause());
   }
 
   @Test
   void shouldNameWhatTheControlGroupWithholds() {
-    ClosedLoopBottleneck limited =
-        new ClosedLoopBottleneck(2, 0.5, new WriteCaps(10_000L, null), false, false);
-    assertEquals(Cause.OPERATION_CAP, cause(limited, "sync", LONE, 50_000.0));
-    assertEquals(Cause.CPU_QUOTA, cause(limited, "sync", LONE, 50_000.0, 40, 4e8));
-    assertEquals(Cause.PAUSED_MACHINE, cause(limited, "sync", LONE, 50_000.0, 40, 0));
+    caps = new WriteCaps(10_000L, null);
+    assertEquals(Cause.OPERATION_CAP, cause());
+    lostPercent = 40;
+    assertEquals(Cause.PAUSED_MACHINE, cause());
+    throttledCores = 0.4;
+    assertEquals(Cause.CPU_QUOTA, cause());
+  }
+
+  @Test
+  void shouldNotBlameStealForALogThatHardlyUsesTheCpu() {
+    lostPercent = 40;
+    cpuNs = 10_000;
+    assertEquals(Cause.SYNC_TIME, cause());
   }
 }

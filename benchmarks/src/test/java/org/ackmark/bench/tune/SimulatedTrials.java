@@ -222,7 +222,15 @@ final class SimulatedTrials implements SettingTrials {
             "missed its rate",
             disturbed)
         : new LoadTestResult(
-            loads, ratePerSecond, response, null, disturbed, null, times, Optional.empty());
+            loads,
+            ratePerSecond,
+            response,
+            null,
+            disturbed,
+            null,
+            times,
+            Optional.empty(),
+            Optional.empty());
   }
 
   private static LatencyHistogram histogram(Latency response) {

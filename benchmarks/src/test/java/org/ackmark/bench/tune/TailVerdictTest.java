@@ -47,7 +47,8 @@ class TailVerdictTest {
     if (percent > 0) {
       times.record(900 * MS, 24 * percent);
     }
-    return new LoadTestResult(0, 800, times.latency(), null, false, cause, times, Optional.empty());
+    return new LoadTestResult(
+        0, 800, times.latency(), null, false, cause, times, Optional.empty(), Optional.empty());
   }
 
   /** Tunes on a machine whose loads of the verification, counted from 0, are given. */
@@ -217,6 +218,7 @@ class TailVerdictTest {
             false,
             Interference.COMPILER,
             null,
+            Optional.empty(),
             Optional.empty());
     assertAnswer(Outcome.INCONCLUSIVE, "JIT compilation may be the cause", tune(P99, _ -> slow));
     assertAnswer(

@@ -430,4 +430,31 @@ class TuneRecordsTest {
           left > 0, TuneEvidence.judged(best, asked, crashTested(whole), SyncDoubts.NONE).passed());
     }
   }
+
+  @Test
+  void shouldNotDenyAnObjectiveThatSeparateHostsMayMeet() {
+    Requirement asked = Requirement.parse("p99<100us,2000/s");
+    Candidates all =
+        Candidates.of(asked, new Candidates.Facts(0, null, 64), Optional.empty(), List.of());
+    TuningResult missed =
+        new SimulatedTrials(1, 0).log(Variant.GROUP, 1_000_000).tune(all, BUDGET_NS, Map.of());
+    TuneRecords records =
+        new TuneRecords(
+            all.space(), new TimeBudget(asked, BUDGET_NS, Scenario.PLAIN), crashTested(missed));
+    assertEquals(Outcome.NOT_MET, records.of(missed, SyncDoubts.NONE).outcome());
+    List<LoadTestResult> shared =
+        missed.best().blocks().stream().map(it -> it.withSharing(Optional.of("one disk"))).toList();
+    TuneResult result =
+        records.of(
+            new TuningResult(
+                missed.best().withBlocks(shared),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                missed.unverifiedRate(),
+                missed.trials()),
+            SyncDoubts.NONE);
+    assertEquals(Outcome.INCONCLUSIVE, result.outcome());
+    assertTrue(result.settle().contains("share one disk") && result.settle().contains("--ssh"));
+  }
 }

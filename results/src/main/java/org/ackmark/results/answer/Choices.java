@@ -25,9 +25,11 @@ import org.ackmark.results.summary.HostBottleneck;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.tradeoff.DropCheck;
+import org.ackmark.results.tradeoff.RatioCause;
 import org.ackmark.results.tradeoff.RowLoss;
 import org.ackmark.results.tradeoff.Survival;
 import org.ackmark.results.tradeoff.Sustained;
+import org.ackmark.results.tradeoff.Tail;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
 import org.ackmark.results.verdict.CountedSyncs;
@@ -272,7 +274,8 @@ record Choices(
           .map(it -> it.latency().maxNs())
           .filter(Objects::nonNull)
           .max(Long::compare)
-          .filter(ns -> row.p99Ns() != null && ns >= Math.max(STALL_NS, STALL_FACTOR * row.p99Ns()))
+          .filter(ns ->
+              tail().ns(row) != null && ns >= Math.max(STALL_NS, STALL_FACTOR * tail().ns(row)))
           .ifPresent(ns -> found.add(Quantities.time(ns) + " for " + row.title()));
     }
     return found.isEmpty()
@@ -308,18 +311,24 @@ record Choices(
         .orElseGet(() -> answer.priced(rate(taken), null));
   }
 
-  private static String price(Tradeoff taken, PairedRatio ratio, Tradeoff base) {
-    String price =
-        "%s the throughput of %s (%s)".formatted(ratio.times(), base.title(), ratio.uncertainty());
-    boolean worseTail =
-        ratio.above()
-            && taken.p99Ns() != null
-            && base.p99Ns() != null
-            && taken.p99Ns() > 2 * base.p99Ns();
-    return worseTail
-        ? "%s, but a p99 of %s instead of %s"
-            .formatted(price, Quantities.time(taken.p99Ns()), Quantities.time(base.p99Ns()))
-        : price;
+  private Tail tail() {
+    return Tail.of(main.rows());
+  }
+
+  private String price(Tradeoff taken, PairedRatio ratio, Tradeoff base) {
+    Long ns = tail().ns(taken);
+    Long baseNs = tail().ns(base);
+    boolean worseTail = ratio.above() && ns != null && baseNs != null && ns > 2 * baseNs;
+    return "%s the throughput of %s (%s)%s%s"
+        .formatted(
+            ratio.times(),
+            base.title(),
+            ratio.uncertainty(),
+            worseTail
+                ? ", but a %s of %s instead of %s"
+                    .formatted(tail().words(), Quantities.time(ns), Quantities.time(baseNs))
+                : "",
+            taken.quorum().equals(base.quorum()) ? "" : RatioCause.of(List.of(taken)));
   }
 
   private String rate(Tradeoff row) {
@@ -335,7 +344,9 @@ record Choices(
         rate(row)
             + " with "
             + row.point().loadWords()
-            + (row.p99Ns() == null ? "" : ", p99 " + Quantities.time(row.p99Ns())),
+            + (tail().ns(row) == null
+                ? ""
+                : ", " + tail().words() + " " + Quantities.time(tail().ns(row))),
         Stream.concat(choice.equal().stream(), choice.tooNoisy().stream())
             .map(Tradeoff::name)
             .toList(),
@@ -354,7 +365,7 @@ record Choices(
         need.machine()
             ? "If the leader's machine fails, writes wait until you start another leader."
             : "",
-        HostBottleneck.slowestOf(taken.point(), taken.summary().hosts()).orElse(""));
+        HostBottleneck.slowestOf(Summary.used(taken.observations())).orElse(""));
   }
 
   private Optional<String> named(Predicate<Tradeoff> which) {

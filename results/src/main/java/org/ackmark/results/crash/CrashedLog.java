@@ -3,6 +3,7 @@ package org.ackmark.results.crash;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 
 /**
@@ -29,10 +30,10 @@ public record CrashedLog(
     Boolean command)
     implements CrashedLogBuilder.With {
   /** The knob in which an observation of a third-party log stores its {@link #codeVersion}. */
-  public static final String CODE_VERSION = "codeVersion";
+  public static final String CODE_VERSION = Observation.CODE_VERSION;
 
   /** A knob of every third-party log, also in runs without {@link #CODE_VERSION}. */
-  public static final String RIVAL = "rival";
+  public static final String RIVAL = Observation.RIVAL;
 
   /** The knob of a third-party log under Ackmark's store: whether it keeps all its records. */
   public static final String GROWS = "logGrows";

@@ -2,7 +2,6 @@ package org.ackmark.results.crash;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
@@ -18,10 +17,8 @@ import org.ackmark.results.verdict.Gap;
 public record MeasuredLoad(boolean thirdParty, ThreadKind threads, int inFlight, int recordBytes) {
   public static MeasuredLoad of(Observation observation) {
     Point point = observation.point();
-    boolean adapted =
-        Stream.of(CrashedLog.RIVAL, CrashedLog.CODE_VERSION)
-            .anyMatch(knob -> observation.knobs().value(knob).isPresent());
-    return new MeasuredLoad(adapted, point.threadKind(), point.writers(), point.recordBytes());
+    return new MeasuredLoad(
+        observation.ofThirdParty(), point.threadKind(), point.writers(), point.recordBytes());
   }
 
   public boolean isVouchedBy(CrashRow row) {

@@ -92,6 +92,19 @@ public final class LatencyHistogram {
         : OptionalLong.of(histogram.getValueAtPercentile(quantile.percentile()));
   }
 
+  /**
+   * Returns the p99 of a closed loop, corrected for coordinated omission: each writer is taken to
+   * send at its mean pace, also while it waits. Returns null if there are too few values for a p99.
+   */
+  public Long clientP99Ns() {
+    return count() < Quantile.P99.minCount()
+        ? null
+        : (Long)
+            histogram
+                .copyCorrectedForCoordinatedOmission(Math.max(1, Math.round(histogram.getMean())))
+                .getValueAtPercentile(Quantile.P99.percentile());
+  }
+
   /** Returns the value at a quantile from 0 to 1; 0 if the histogram is empty. */
   public long nsOfShare(double share) {
     return histogram.getValueAtPercentile(100 * share);

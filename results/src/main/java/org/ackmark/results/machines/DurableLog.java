@@ -1,6 +1,7 @@
 package org.ackmark.results.machines;
 
 import java.util.Collections;
+import org.ackmark.results.Limit;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.RankSum;
@@ -26,6 +27,11 @@ public record DurableLog(Tradeoff row, CrashRow loss, boolean storeKeptAll) {
 
   public double commitsPerSecond() {
     return row.perSecond();
+  }
+
+  /** Returns whether a faster CPU would raise its rate, at least as much as a faster disk. */
+  boolean isLimitedByCpu() {
+    return row.limit() != null && row.limit().causes().stream().anyMatch(Limit.Cause::isCpu);
   }
 
   /** Returns whether it is clearly faster than the log of another run. */

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Terms;
 import org.ackmark.results.summary.Groups;
+import org.ackmark.results.text.Phrases;
 
 /**
  * A ranking of disks from many benchmark runs. Only disks measured with the same method are ranked
@@ -18,6 +19,7 @@ import org.ackmark.results.summary.Groups;
  *     commit results come last
  */
 public record Machines(List<Group> groups) {
+  private static final int MAX_NAMED = 3;
   private static final String OF_FASTEST = " of fastest";
   public static final String NO_DIFFERENCE = "no significant difference";
 
@@ -110,10 +112,20 @@ public record Machines(List<Group> groups) {
             ? "; %s has %s of its durable throughput"
                 .formatted(second.disk().host(), second.verdict().replace(OF_FASTEST, ""))
             : "";
+    List<String> ofCpu =
+        group.disks().stream()
+            .map(RankedDisk::disk)
+            .filter(it -> it.log() != null && it.log().isLimitedByCpu())
+            .map(MeasuredDisk::host)
+            .toList();
     return group
-        .leader()
-        .map(first -> first.disk().host() + " is the fastest of " + disks + gap)
-        .orElse("None of " + disks + " is faster than all others");
+            .leader()
+            .map(first -> first.disk().host() + " is the fastest of " + disks + gap)
+            .orElse("None of " + disks + " is faster than all others")
+        + (ofCpu.isEmpty()
+            ? ""
+            : ". The CPU limited %s, so this does not rank the disks themselves; compare their sync times"
+                .formatted(Phrases.first(MAX_NAMED, ", ", ofCpu)));
   }
 
   private static Comparator<MeasuredDisk> order() {

@@ -3,6 +3,8 @@ package org.ackmark.results.report;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +29,7 @@ import org.ackmark.results.report.view.Words;
 import org.ackmark.results.sweep.Sweep;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.text.Document;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
@@ -108,9 +111,19 @@ public final class Page {
             .or(() -> stores)
             .or(() -> lead.flatMap(chart -> ChartSection.of(chart, runs)));
     Element subtitle =
-        Html.text("p", "subtitle", run.run().id() + ": ")
+        Html.text(
+                "p",
+                "subtitle",
+                Phrases.joined(
+                    " · ", content.machine().orElse(""), day(run), run.run().id() + ": "))
             .add(Html.link("#" + TrustSection.ID, new RunNotes(run).word()));
     return List.of(subtitle, AnswerSection.of(run, content, sweep, picture));
+  }
+
+  /** The ID of a run begins with its day, unless the user has named it. */
+  private static String day(RunView view) {
+    String day = LocalDate.ofInstant(view.run().startedAt(), ZoneOffset.UTC).toString();
+    return view.run().id().contains(day) ? "" : day;
   }
 
   /** Only what puts the figures in doubt is not folded away. */

@@ -19,6 +19,7 @@ import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.sweep.Sweep;
 import org.ackmark.results.table.LoadTable;
+import org.ackmark.results.table.MachineLine;
 import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.table.WorkingVariants;
@@ -34,7 +35,8 @@ public record RunSections(
     List<Observation> observations,
     LossEvidence evidence,
     List<Tradeoffs> tradeoffs,
-    Answers answers) {
+    Answers answers,
+    Optional<String> machine) {
 
   /** The sections in their order. */
   public enum Topic implements Labelled {
@@ -60,7 +62,12 @@ public record RunSections(
       Run run, List<Observation> observations, LossEvidence evidence, PooledTails tails) {
     List<Tradeoffs> tables = Tradeoffs.of(observations, evidence, tails);
     return new RunSections(
-        run, observations, evidence, tables, Answers.of(run, observations, evidence, tables));
+        run,
+        observations,
+        evidence,
+        tables,
+        Answers.of(run, observations, evidence, tables),
+        MachineLine.in(tails.run(), observations));
   }
 
   static RunSections of(RunView view) {
@@ -101,9 +108,14 @@ public record RunSections(
     }
     Document text = new Document();
     Stream.of(Topic.values()).forEach(topic -> text.apart(section(topic, verbose)));
-    return verbose || !isRace()
-        ? text
-        : text.faint("For the results of all logs and workloads, see the report or use --verbose.");
+    if (!verbose && isRace()) {
+      text.faint("For the results of all logs and workloads, see the report or use --verbose.");
+    }
+    // The answer of a load test comes first, and has the line below it.
+    return machine
+        .filter(_ -> !text.isEmpty() && !isOffered())
+        .map(line -> new Document(2).paragraph(line).add(text))
+        .orElse(text);
   }
 
   /** Returns one section; empty if the run has nothing for it. */
@@ -125,7 +137,7 @@ public record RunSections(
       LoadNames names = LoadNames.of(run.profile(), observations);
       return run.command().indexOf("run") == 0
           ? OpenLoadTable.document(names, observations)
-          : LoadTable.of(run, observations, LoadCurve.comparison(names, observations));
+          : LoadTable.of(run, observations, LoadCurve.comparison(names, observations), machine);
     }
     return verbose || !isRace()
         ? new ResultTable(tradeoffs, sweep(), !verbose).document()

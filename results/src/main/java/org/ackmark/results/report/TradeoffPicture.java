@@ -17,12 +17,14 @@ import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.summary.Groups;
+import org.ackmark.results.table.LimitNotes;
 import org.ackmark.results.table.MachineNotes;
 import org.ackmark.results.table.TableKey;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tradeoff.RowLoss;
 import org.ackmark.results.tradeoff.RowNames;
+import org.ackmark.results.tradeoff.Tail;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
 
@@ -34,6 +36,7 @@ final class TradeoffPicture {
   private final Tradeoffs table;
   private final List<Answer> choices;
   private final RowNames names;
+  private final Tail tail;
   private final Track rates;
   private final Track times;
   private final List<String> footnotes = new ArrayList<>();
@@ -47,8 +50,9 @@ final class TradeoffPicture {
     double fastest =
         all.stream().map(Tradeoff::perSecond).filter(Objects::nonNull).reduce(1.0, Math::max);
     this.rates = new Track(LinearScale.upTo(fastest * 1.2)); // with room for its interval
+    this.tail = Tail.of(all);
     this.times =
-        new Track(LogScale.around(all.stream().flatMap(it -> Stream.of(p50Ns(it), it.p99Ns()))));
+        new Track(LogScale.around(all.stream().flatMap(it -> Stream.of(p50Ns(it), tail.ns(it)))));
   }
 
   /** Returns false if the run was made to answer another question. */
@@ -79,6 +83,7 @@ final class TradeoffPicture {
     for (int i = 0; i < footnotes.size(); i++) {
       caption.add(Element.of("div").add(letter(i)).text(" " + footnotes.get(i)));
     }
+    caption.add(HtmlText.of(LimitNotes.document(table.rows())));
     return Element.of("figure", "tradeoffs").add(grid).add(caption);
   }
 
@@ -97,12 +102,13 @@ final class TradeoffPicture {
                     .add(rates.axis(Quantities::roundRate))
                     .add(
                         Html.text(
-                            "span", "ratio", table.reference() == null ? "" : "ratio (95% CI)")))
+                            "span", "ratio", table.reference() == null ? "" : "ratio (95% CI)"))
+                    .add(hasLimits() ? List.of(Html.text("span", "limit", "limit")) : List.of()))
             .add(
                 Element.of("th", "latency")
                     .add(Html.text("span", "p50", hasLone() ? "1-writer p50" : "p50"))
                     .add(times.axis(Quantities::exactTime))
-                    .add(Html.text("span", "p99", "p99")));
+                    .add(Html.text("span", "p99", tail.words())));
     Stream.of("process crash", "power loss", "that may fail")
         .forEach(failure -> columns.add(Html.text("th", "loss", failure)));
     return Element.of("thead").add(aspects).add(columns);
@@ -150,13 +156,17 @@ final class TradeoffPicture {
     return Element.of("td", "rate")
         .add(drawing)
         .add(Html.text("strong", row.status().sign().strip() + Quantities.rate(rate)))
-        .add(Html.text("span", "ratio", ratio == null ? unpaired : ratio.words()));
+        .add(Html.text("span", "ratio", ratio == null ? unpaired : ratio.words()))
+        .add(
+            hasLimits()
+                ? List.of(Html.text("span", "limit", row.limit() == null ? "" : row.limit().cell()))
+                : List.of());
   }
 
   private Element latency(Tradeoff row) {
     Element drawing = times.grid();
     Long p50Ns = p50Ns(row);
-    Long p99Ns = row.p99Ns();
+    Long p99Ns = tail.ns(row);
     if (p50Ns != null && p99Ns != null) {
       drawing.add(times.span("stem", p50Ns.doubleValue(), p99Ns.doubleValue()));
     }
@@ -166,14 +176,18 @@ final class TradeoffPicture {
     if (p99Ns != null) {
       drawing.add(times.dot("mark", p99Ns.doubleValue()));
     }
-    Element tail = Html.text("span", "p99", Quantities.time(p99Ns));
+    Element high = Html.text("span", "p99", Quantities.time(p99Ns));
     if (p99Ns == null && row.summary().latency().maxNs() != null) {
-      tail.add(footnote("too few " + table.operation() + "s for a p99"));
+      high.add(footnote("too few " + table.operation() + "s for a p99"));
     }
     return Element.of("td", "latency")
         .add(Html.text("span", "p50", Quantities.time(p50Ns)))
         .add(drawing)
-        .add(tail);
+        .add(high);
+  }
+
+  private boolean hasLimits() {
+    return table.rows().stream().anyMatch(row -> row.limit() != null);
   }
 
   private boolean hasLone() {
@@ -218,6 +232,9 @@ final class TradeoffPicture {
             .map(row -> "Ratios are to " + row.title() + ".")
             .findFirst()
             .orElse(""),
+        tail == Tail.CLIENT
+            ? "The client p99 is corrected for coordinated omission, so that stalls count."
+            : "",
         "Losses are of acknowledged %ss.".formatted(operation),
         TableKey.limits(table.rows()).orElse(""),
         names.replicated()

@@ -104,6 +104,13 @@ public record Summary(
     return !unreliable && worst != Status.FAILED;
   }
 
+  /** Returns a copy with this value of {@link Metric#CLIENT_P99_NS}, or with null without one. */
+  public Summary withClientP99Ns(Number ns) {
+    SortedMap<String, Double> all = new TreeMap<>(metrics);
+    all.compute(Metric.CLIENT_P99_NS.label(), (_, _) -> ns == null ? null : ns.doubleValue());
+    return withMetrics(all);
+  }
+
   public boolean measured() {
     return used > 0;
   }

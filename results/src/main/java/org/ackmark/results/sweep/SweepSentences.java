@@ -64,10 +64,11 @@ record SweepSentences(Sweep sweep) {
   private static String sentence(Panel panel, Statement statement, RatioFamily family) {
     String conditions = panel.conditions();
     boolean few = statement.ratios().stream().anyMatch(it -> it.low() == null);
+    String words = statement.words(family);
     return (conditions.isEmpty()
             ? ""
             : Character.toUpperCase(conditions.charAt(0)) + conditions.substring(1) + ", ")
-        + statement.words(family)
+        + (conditions.isEmpty() ? words.replaceFirst("^in a ", "In a ") : words)
         + (few ? " (too few measurements to tell small differences from noise)." : ".");
   }
 }

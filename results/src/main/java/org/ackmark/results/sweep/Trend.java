@@ -23,6 +23,8 @@ import org.ackmark.results.sweep.Sweep.Line;
 import org.ackmark.results.sweep.Sweep.Panel;
 import org.ackmark.results.sweep.Sweep.Step;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.tradeoff.RatioCause;
+import org.ackmark.results.tradeoff.Tail;
 import org.ackmark.results.tradeoff.Tradeoff;
 
 /** Says how one log changes along the axis. Immutable. */
@@ -35,6 +37,7 @@ final class Trend implements Statement {
 
   private final Line line;
   private final Panel panel;
+  private final Tail tail;
   private final List<Step> reliable;
   private final Map<Step, PairedRatio> ratios = new LinkedHashMap<>();
   private final List<Step> stopped = new ArrayList<>();
@@ -43,6 +46,7 @@ final class Trend implements Statement {
   Trend(Line line, Panel panel) {
     this.line = line;
     this.panel = panel;
+    this.tail = Tail.of(panel.steps().map(Step::row).toList());
     this.reliable = line.steps().stream().filter(Step::hasReliableRate).toList();
     for (Step step : line.steps()) {
       if (step.hasRate()
@@ -72,13 +76,21 @@ final class Trend implements Statement {
   public String words(RatioFamily family) {
     return Phrases.joined(
         "; ",
-        speed(family),
+        speed(family) + RatioCause.of(otherQuorums()),
         stopped.isEmpty()
             ? ""
             : "%s acknowledges nothing %s"
                 .formatted(ratios.isEmpty() ? line.name() : "it", places(stopped)),
         ratios.isEmpty() ? "" : remark(family),
         unknown.isEmpty() ? "" : "there is no reliable result " + places(unknown));
+  }
+
+  /** Returns the rows whose ratio comes from another quorum than that of the first. */
+  private List<Tradeoff> otherQuorums() {
+    return ratios.keySet().stream()
+        .map(Step::row)
+        .filter(row -> !row.quorum().equals(base().row().quorum()))
+        .toList();
   }
 
   /** No disturbance is needed to explain that such a quorum stops. */
@@ -171,25 +183,24 @@ final class Trend implements Statement {
         .or(() ->
             latency(
                 step -> p99Ratio(step).filter(tails::differs).isPresent(),
-                "its p99",
-                Tradeoff::p99Ns))
+                "its " + tail.words(),
+                tail::ns))
         .orElse("");
   }
 
   /** Returns empty unless the blocks of a step agree with the table on which p99 is higher. */
   private Optional<PairedRatio> p99Ratio(Step step) {
-    Long ns = step.row().p99Ns();
-    Long baseNs = base().row().p99Ns();
+    Long ns = tail.ns(step.row());
+    Long baseNs = tail.ns(base().row());
     return PairedRatio.of(p99NsByBlock(step), p99NsByBlock(base()))
         .filter(it -> ns != null && baseNs != null && it.low() != null)
         .filter(it -> (it.estimate() > 1) == (ns > baseNs));
   }
 
-  private static Map<Integer, Double> p99NsByBlock(Step step) {
+  private Map<Integer, Double> p99NsByBlock(Step step) {
     return Summary.used(step.row().samples()).stream()
-        .filter(it -> it.latency().p99Ns() != null)
-        .collect(
-            Collectors.toMap(Observation::block, it -> (double) it.latency().p99Ns(), Math::max));
+        .filter(it -> tail.ns(it) != null)
+        .collect(Collectors.toMap(Observation::block, tail::ns, Math::max));
   }
 
   private Optional<String> latency(

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.ackmark.results.Terms;
 import org.ackmark.results.Zoning;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.tradeoff.RowNames;
+import org.ackmark.results.tradeoff.Tail;
 import org.ackmark.results.tradeoff.Tradeoff;
 
 /** Groups the rows of one work by their load, and compares the logs under each. Immutable. */
@@ -34,15 +36,30 @@ record LoadLayout(List<Tradeoff> all) implements RowLayout {
 
   @Override
   public Columns<Tradeoff> grouped(Columns<Tradeoff> table) {
-    Function<Tradeoff, String> load = row -> row.point().loadWords();
-    return all.stream().map(load).distinct().count() > 1
-        ? table.grouped(load)
+    return hasSeveralLoads()
+        ? table.grouped(row -> row.point().loadWords())
         : table.grouped(Tradeoff::quorum, _ -> "");
   }
 
   @Override
-  public List<String> metrics() {
-    return List.of("p50", "predicted p50", "p99", "p99.9", "syncs/commit", "requests/op");
+  public List<String> metrics(Tail tail) {
+    // Beside a corrected p99, a plain p99.9 would often be the lower one.
+    String rarest = tail == Tail.PLAIN ? "p99.9" : "";
+    return List.of("p50", "predicted p50", tail.words(), rarest, "syncs/commit", "requests/op");
+  }
+
+  /** The rows are grouped by their quorum, so it can be the title of each group. */
+  @Override
+  public Columns<Tradeoff> narrowed(Columns<Tradeoff> table) {
+    return hasSeveralLoads() || !table.heads().contains("quorum")
+        ? table
+        : table
+            .without(List.of("quorum"))
+            .grouped(row -> row.isAlone() ? Terms.UNREPLICATED : row.quorum() + " replicas");
+  }
+
+  private boolean hasSeveralLoads() {
+    return all.stream().map(row -> row.point().loadWords()).distinct().count() > 1;
   }
 
   @Override
@@ -57,7 +74,8 @@ record LoadLayout(List<Tradeoff> all) implements RowLayout {
                 "95% CI",
                 "ratio",
                 "1-writer p50",
-                "requests/op"));
+                "requests/op",
+                LimitNotes.HEAD));
     if (all.stream().allMatch(row -> row.point().shards() == 1)) {
       heads.addFirst("syncs/commit");
     }

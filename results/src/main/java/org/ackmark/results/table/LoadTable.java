@@ -34,7 +34,11 @@ public record LoadTable(List<Observation> trials) {
   }
 
   /** Returns the answer and the tables of a load. Comparisons with background I/O are left out. */
-  public static Document of(Run run, List<Observation> observations, Optional<String> comparison) {
+  public static Document of(
+      Run run,
+      List<Observation> observations,
+      Optional<String> comparison,
+      Optional<String> machine) {
     String place = run.profile().path(BackgroundPlace.PLACE).asText(BackgroundPlace.ALONE.label());
     List<Observation> trials =
         observations.stream()
@@ -46,6 +50,7 @@ public record LoadTable(List<Observation> trials) {
         .flatMap(List::stream)
         .forEach(it -> text.strong(it.sentence()));
     comparison.ifPresent(text::strong);
+    machine.ifPresent(line -> text.space().paragraph(line));
     if (LoadRanking.appliesTo(names)) {
       text.add(OpenLoadTable.document(names, trials));
     } else {
@@ -168,7 +173,7 @@ public record LoadTable(List<Observation> trials) {
         .max(Comparator.comparingLong(LoadTable::rate))
         .ifPresent(at -> {
           text.add(HostTable.document(log + perSecond(at), at.hosts()));
-          HostBottleneck.slowestOf(at.point(), at.hosts()).ifPresent(text::paragraph);
+          HostBottleneck.slowestOf(List.of(at)).ifPresent(text::paragraph);
         });
     return text;
   }

@@ -38,10 +38,8 @@ public final class MachineNotes {
    */
   public static List<String> of(List<Tradeoff> rows, boolean verbose) {
     List<String> notes = new ArrayList<>();
-    if (rows.stream()
-        .flatMap(row -> Replication.of(row.point()).stream())
-        .anyMatch(it -> it.replicas() > 1 && !it.placement().equals("hosts"))) {
-      notes.add("Replicas share this machine's disk and CPUs; --ssh puts them on other hosts.");
+    if (rows.stream().anyMatch(row -> Replication.sharingMachine(row.point()) > 1)) {
+      notes.add("Replicas share this machine; on other hosts (--ssh) their ratios will differ.");
     }
     List<String> falls =
         rows.stream()
@@ -95,8 +93,6 @@ public final class MachineNotes {
         ShardNotes.of(
             rows.stream().flatMap(row -> Summary.used(row.observations()).stream()).toList(),
             verbose));
-    named(rows, row -> verbose && row.point().writers() > 1 && fillsCore(row), MAX_NAMED)
-        .ifPresent(names -> notes.add("One thread uses a whole core in " + names + "."));
     named(
             rows,
             row -> verbose && rows.stream().anyMatch(alone -> sharesSyncsUnlike(row, alone)),
@@ -148,11 +144,6 @@ public final class MachineNotes {
 
   private static boolean grows(Tradeoff row) {
     return row.observations().getFirst().knobs().value(CrashedLog.GROWS).equals(Optional.of(true));
-  }
-
-  private static boolean fillsCore(Tradeoff row) {
-    long busy = Summary.used(row.observations()).stream().filter(ShardNotes::fillsCore).count();
-    return 2 * busy > row.summary().used();
   }
 
   /** Returns whether a log that syncs each commit when alone made fewer syncs on W replicas. */

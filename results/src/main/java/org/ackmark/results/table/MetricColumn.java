@@ -61,6 +61,8 @@ public record MetricColumn(Metric metric) {
       case GETS_PER_SECOND, SCANS_PER_SECOND -> "this workload is not measured in reads";
       case P50_NS -> tooFew(Quantile.P50, row);
       case P99_NS -> tooFew(Quantile.P99, row);
+      case CLIENT_P99_NS ->
+          row.latency().p99Ns() == null ? tooFew(Quantile.P99, row) : "it needs the histograms";
       case P999_NS -> tooFew(Quantile.P999, row);
       case SYNCS_PER_COMMIT -> "syncs were not counted";
       case EFFICIENCY ->

@@ -111,6 +111,10 @@ public record ResultTable(List<Tradeoffs> tradeoffs, Optional<Sweep> sweep, bool
         "95% CI",
         "The longer side of the rate's confidence interval. It covers the noise between the blocks"
             + " of this run, not that between days, nor between JVMs that were reused.");
+    terms.put(
+        LimitNotes.HEAD,
+        "The resource that keeps the row from being faster. Two are named if they matter about"
+            + " equally.");
     terms.put("1-writer p50", "The median latency of a put with one writer.");
     terms.put(
         "process crash",

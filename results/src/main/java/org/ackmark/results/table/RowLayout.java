@@ -3,6 +3,7 @@ package org.ackmark.results.table;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.text.Columns;
+import org.ackmark.results.tradeoff.Tail;
 import org.ackmark.results.tradeoff.Tradeoff;
 
 /** How a result table names, groups and compares its rows. */
@@ -12,11 +13,16 @@ interface RowLayout {
 
   Columns<Tradeoff> grouped(Columns<Tradeoff> table);
 
+  /** Returns a narrower table that says the same; this one if there is none. */
+  default Columns<Tradeoff> narrowed(Columns<Tradeoff> table) {
+    return table;
+  }
+
   /** Adds the columns that follow the ratio. */
   default void addComparisons(Columns<Tradeoff> table) {}
 
   /** Returns the metrics that a table without the lone put shows beside the rate. */
-  List<String> metrics();
+  List<String> metrics(Tail tail);
 
   /** Returns the columns that a narrow terminal may drop, least important first. */
   List<String> leastNeeded();

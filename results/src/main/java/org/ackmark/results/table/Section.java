@@ -3,12 +3,14 @@ package org.ackmark.results.table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.FaultPhase;
 import org.ackmark.results.HostUse;
 import org.ackmark.results.Mark;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
+import org.ackmark.results.Terms;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.WriteAmplification;
 import org.ackmark.results.text.Columns;
@@ -20,6 +22,8 @@ import org.ackmark.results.tradeoff.Tradeoff;
 
 /** One result table with its notes. Not thread-safe. */
 final class Section {
+  private static final String CRASH = "process crash";
+
   private final String title;
   private final List<Tradeoff> all;
   private final List<Tradeoff> rows;
@@ -40,9 +44,10 @@ final class Section {
   Document document(Room room) {
     Document text = new Document().heading(heading());
     if (!rows.isEmpty()) {
-      Columns<Tradeoff> main =
-          columns.main().leastNeeded(layout.leastNeeded().toArray(String[]::new));
-      List<String> dropped = new ArrayList<>(arranged(main).beyond(room));
+      Columns<Tradeoff> main = narrowed(arranged(columns.main()), room);
+      List<String> dropped =
+          new ArrayList<>(
+              main.leastNeeded(layout.leastNeeded().toArray(String[]::new)).beyond(room));
       Columns<Tradeoff> shown = main.without(dropped);
       // The dropped metrics follow with --verbose.
       columns.metrics().forEach(metric -> dropped.remove(metric.name()));
@@ -61,6 +66,17 @@ final class Section {
             .distinct()
             .toList();
     return text.apart(brief ? TableNotes.brief(summaries) : TableNotes.full(summaries));
+  }
+
+  /** Makes room without losing anything, before any column is dropped. */
+  private Columns<Tradeoff> narrowed(Columns<Tradeoff> table, Room room) {
+    Columns<Tradeoff> fewer =
+        room.fits(table) || !losesNothingInCrash() ? table : table.without(List.of(CRASH));
+    return room.fits(fewer) ? fewer : layout.narrowed(fewer);
+  }
+
+  private boolean losesNothingInCrash() {
+    return columns.main().common(CRASH).equals(Optional.of(Terms.NO_LOSS));
   }
 
   /** The time before a fault has no windows, and so no notes, of its own. */
@@ -111,11 +127,17 @@ final class Section {
   private Document explained(Columns<Tradeoff> table) {
     Document text = new Document(2).table(table);
     TableKey.lines(rows, table.heads(), layout).forEach(text::faint);
+    if (!table.heads().contains(CRASH) && losesNothingInCrash()) {
+      text.faint("If only the processes crash, no row loses anything.");
+    }
     TableKey.limits(rows).ifPresent(text::faint);
     if (rows.stream().anyMatch(row -> row.loses().broken())) {
       text.faint(Mark.BROKEN.note("struck out: the log loses more than it promises."));
     }
     text.add(footnotes.of(table));
+    if (table.heads().contains(LimitNotes.HEAD)) {
+      text.add(LimitNotes.document(rows));
+    }
     MachineNotes.of(rows, !brief).forEach(text::faint);
     FaultNotes.of(rows).forEach(text::faint);
     return text;
@@ -137,7 +159,8 @@ final class Section {
         .forEach(row -> {
           String what = TableNotes.name(row) + ", " + row.point().loadWords();
           text.add(HostTable.document(what, row.hosts()));
-          if (row.limit() != null && row.limit().host() != null) {
+          boolean inLegend = rows.stream().anyMatch(it -> it.limit() != null);
+          if (!inLegend && row.limit() != null && row.limit().host() != null) {
             text.add(new Document(4).paragraph("Bottleneck: " + row.limit().details()));
           }
         });

@@ -11,25 +11,19 @@ import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.Replication;
-import org.ackmark.results.Status;
-import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Phrases;
 
-/** Says what a reader must know about sharded rows, and where shards are worth trying. Pure. */
+/** Says what a reader must know about sharded rows. Pure. */
 public final class ShardNotes {
   private static final int MAX_NAMED = 2;
   private static final double STARVED_SHARE = 0.5;
-  private static final double WHOLE_CORE = 0.9;
-  private static final double SPARE_CORES = 0.5;
 
   private ShardNotes() {}
 
   /** Returns the notes for the measurements behind a table; usually none. */
   static List<String> of(List<Observation> used, boolean verbose) {
-    return Stream.of(
-            starved(used), lossLimits(used), segments(used).filter(_ -> verbose), suggestion(used))
+    return Stream.of(starved(used), lossLimits(used), segments(used).filter(_ -> verbose))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -86,37 +80,5 @@ public final class ShardNotes {
                 .formatted(
                     it.point().shards(),
                     Quantities.size((Long) it.knobs().values().get("segmentBytes"))));
-  }
-
-  private static Optional<String> suggestion(List<Observation> used) {
-    int most = used.stream().mapToInt(it -> it.point().shards()).max().orElse(1);
-    List<String> logs =
-        Groups.by(used, Observation::point).values().stream()
-            .filter(own ->
-                own.getFirst().point().shards() == most
-                    && 2 * own.stream().filter(ShardNotes::couldUseMoreCores).count() > own.size())
-            .map(own -> own.getFirst().point().variant())
-            .distinct()
-            .toList();
-    return logs.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "One core limits %s, and CPU time is left; try --shards %s,%s."
-                .formatted(Phrases.first(MAX_NAMED, ", ", logs), most, 2 * most));
-  }
-
-  private static boolean couldUseMoreCores(Observation window) {
-    Point point = window.point();
-    return fillsCore(window)
-        && Metric.SPARE_CORES.of(window).orElse(0) >= SPARE_CORES
-        && point.writers() >= 2 * point.shards()
-        && Replication.of(point).isEmpty()
-        && (point.shards() > 1 || !MeasuredLoad.of(window).thirdParty())
-        && (point.offeredPerSecond() == 0 || window.status() == Status.MISSED);
-  }
-
-  /** Returns whether one thread was busy for nearly all of a measurement. */
-  static boolean fillsCore(Observation window) {
-    return Metric.GENERATOR_CPU_NS.of(window).orElse(0) > WHOLE_CORE * window.durationNs();
   }
 }

@@ -17,6 +17,7 @@ import org.ackmark.results.sweep.Sweep;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.tradeoff.RowNames;
+import org.ackmark.results.tradeoff.Tail;
 import org.ackmark.results.tradeoff.Tradeoff;
 
 /** Groups the rows of a sweep by panel and line, and compares each log with itself. Immutable. */
@@ -140,8 +141,8 @@ final class SweepLayout implements RowLayout {
   }
 
   @Override
-  public List<String> metrics() {
-    return List.of("p50", "p99", hasShards() ? "syncs/commit" : "requests/op");
+  public List<String> metrics(Tail tail) {
+    return List.of("p50", tail.words(), hasShards() ? "syncs/commit" : "requests/op");
   }
 
   private boolean hasShards() {
@@ -151,7 +152,15 @@ final class SweepLayout implements RowLayout {
   @Override
   public List<String> leastNeeded() {
     return List.of(
-        "p50", "process crash", "1-writer p50", "95% CI", "syncs/s", "requests/op", "p99");
+        "p50",
+        "process crash",
+        "1-writer p50",
+        "95% CI",
+        "syncs/s",
+        "requests/op",
+        "p99",
+        Tail.CLIENT.words(),
+        LimitNotes.HEAD);
   }
 
   @Override

@@ -15,6 +15,7 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.tradeoff.RowLoss;
+import org.ackmark.results.tradeoff.Tail;
 import org.ackmark.results.tradeoff.Tradeoff;
 
 /** Explains the store's table to a reader who has not seen the manual. Pure. */
@@ -49,6 +50,9 @@ public final class TableKey {
     boolean puts = rows.stream().anyMatch(TableKey::isPut);
     List<String> lines = new ArrayList<>(puts ? ofStore(rows) : List.of());
     layout.ratioKey().filter(_ -> heads.contains("ratio")).ifPresent(lines::add);
+    if (heads.contains(Tail.CLIENT.words())) {
+      lines.add("client p99: corrected for coordinated omission, so that stalls count.");
+    }
     if (puts && heads.contains("power loss")) {
       lines.add("puts lost: the most acknowledged puts lost if all replicas fail at once.");
     }

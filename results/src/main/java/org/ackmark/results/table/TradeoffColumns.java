@@ -9,6 +9,7 @@ import org.ackmark.results.summary.Throughput;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Footnotes;
 import org.ackmark.results.tradeoff.RowLoss;
+import org.ackmark.results.tradeoff.Tail;
 import org.ackmark.results.tradeoff.Tradeoff;
 
 /**
@@ -26,7 +27,7 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes, RowLayou
     this(rows, footnotes, new LoadLayout(rows));
   }
 
-  /** Returns the names, the rate with its ratio, the latencies and the losses. */
+  /** Returns the names, the rate with its ratio and its limit, the latencies and the losses. */
   public Columns<Tradeoff> main() {
     Columns<Tradeoff> columns = layout.names(rows);
     if (any(row -> row.healthy() != null)) {
@@ -53,15 +54,20 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes, RowLayou
       columns.number("ratio", TradeoffColumns::ratio);
     }
     layout.addComparisons(columns);
-
+    if (any(row -> row.limit() != null)) {
+      columns.text(
+          LimitNotes.HEAD,
+          row -> row.limit() == null || row.loses().broken() ? STRUCK_OUT : row.limit().cell());
+    }
+    Tail tail = Tail.of(rows);
     if (any(row -> row.lone() != null)) {
-      addNamed(columns, "p99");
+      addNamed(columns, tail.words());
       columns.number(
           "1-writer",
           "p50",
           row -> row.loses().broken() ? STRUCK_OUT : Quantities.time(row.loneP50Ns()));
     } else {
-      addNamed(columns, layout.metrics().toArray(String[]::new));
+      addNamed(columns, layout.metrics(tail).toArray(String[]::new));
     }
     return showsLosses()
         ? losses(columns)

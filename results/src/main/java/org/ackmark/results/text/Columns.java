@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -169,7 +170,17 @@ public final class Columns<R> {
   }
 
   public Columns<R> without(Collection<String> names) {
-    return with(columns.stream().filter(column -> !names.contains(column.name())).toList());
+    Columns<R> rest = with(List.of());
+    String banner = ""; // of a column that is left out, and so now of the next
+    for (Column<R> column : columns) {
+      banner = column.banner.isEmpty() ? banner : column.banner;
+      if (!names.contains(column.name())) {
+        rest.columns.add(column);
+        rest.under(banner);
+        banner = "";
+      }
+    }
+    return rest;
   }
 
   private Columns<R> with(List<Column<R>> some) {
@@ -193,6 +204,14 @@ public final class Columns<R> {
 
   public List<List<String>> cells() {
     return rows().stream().map(Row::cells).toList();
+  }
+
+  /** Returns the text that all rows have in a column; empty if they differ, or it is absent. */
+  public Optional<String> common(String name) {
+    int index = heads().indexOf(name);
+    List<String> all =
+        index < 0 ? List.of() : cells().stream().map(it -> it.get(index)).distinct().toList();
+    return all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
   }
 
   /** Returns the exact values of each row, by the names of their columns. */

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.results.Latency;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.latency.HistogramFiles;
 import org.ackmark.results.latency.LatencyHistogram;
@@ -31,10 +31,16 @@ public record PooledTails(Path run, boolean reads) {
   /** Returns the summary of one point's observations. Blocks while it reads their histograms. */
   public Summary summary(List<Observation> ofPoint) {
     Summary medians = Summary.of(ofPoint).getFirst();
-    return pooled(Summary.used(ofPoint)).map(medians::withLatency).orElse(medians);
+    return pooled(Summary.used(ofPoint)).map(sum -> withTails(medians, sum)).orElse(medians);
   }
 
-  private Optional<Latency> pooled(List<Observation> used) {
+  /** An open loop needs no correction, because it times each commit from when it was due. */
+  private static Summary withTails(Summary medians, LatencyHistogram sum) {
+    boolean open = medians.point().benchmark().equals(Point.LOAD);
+    return medians.withLatency(sum.latency()).withClientP99Ns(open ? null : sum.clientP99Ns());
+  }
+
+  private Optional<LatencyHistogram> pooled(List<Observation> used) {
     List<LatencyInterval> intervals = new ArrayList<>();
     for (Observation each : used) {
       if (!reads || each.histogram() == null || !each.histogram().matches("[^/\\p{Cc}]+")) {
@@ -47,6 +53,6 @@ public record PooledTails(Path run, boolean reads) {
       }
     }
     LatencyHistogram sum = LatencyInterval.merged(intervals, Timing.SERVICE);
-    return sum.count() == 0 ? Optional.empty() : Optional.of(sum.latency());
+    return sum.count() == 0 ? Optional.empty() : Optional.of(sum);
   }
 }

@@ -181,10 +181,6 @@ public record Sustained(
 
   /** Replicas on one machine share its disk. */
   private static double copiesPerSecond(Tradeoff row) {
-    return row.perSecond()
-        * Replication.of(row.point())
-            .filter(on -> !on.placement().equals("hosts"))
-            .map(Replication::replicas)
-            .orElse(1);
+    return row.perSecond() * Replication.sharingMachine(row.point());
   }
 }

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Fault;
 import org.ackmark.results.FaultPhase;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
@@ -22,6 +23,7 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.stats.RateInterval;
+import org.ackmark.results.summary.Sharing;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Throughput;
 
@@ -106,13 +108,13 @@ public record Tradeoff(
     boolean machineHeld =
         run.controls().stream().allMatch(it -> it.lightestRowShare() >= Fall.MIN_BRIEF_SHARE);
     if (row.nearsDiskLimit() && machineHeld) {
-      return row.sustaining(row.sustainedPerSecond());
+      return row.sustaining(row.sustainedPerSecond(), tails);
     }
     Tradeoff checked = row.withDropCheck(row.check(run));
     return checked
         .dropCheck
         .fall()
-        .map(it -> checked.withFall(it).sustaining(it.toPerSecond()))
+        .map(it -> checked.withFall(it).sustaining(it.toPerSecond(), tails))
         .orElse(checked);
   }
 
@@ -178,11 +180,17 @@ public record Tradeoff(
     return summary.metrics().getOrDefault(Metric.WRITE_BACK_RATIO.label(), 0.0);
   }
 
-  /** Returns the row with the rate and latency that it had under sustained load. */
-  private Tradeoff sustaining(double perSecond) {
+  /** Returns the row with the rate, latency and limit that it had under sustained load. */
+  private Tradeoff sustaining(double perSecond, PooledTails tails) {
+    Observation window = sustained.window();
     Cost cost = summary.cost().withCommitsPerSecond(perSecond);
-    Summary lasting = summary.withCost(cost).withLatency(sustained.window().latency());
-    return withSummary(lasting);
+    return withSummary(
+        summary
+            .withCost(cost)
+            .withLatency(window.latency())
+            .withClientP99Ns(
+                tails.summary(List.of(window)).metrics().get(Metric.CLIENT_P99_NS.label()))
+            .withLimit(window.limit()));
   }
 
   /** Compared builds share a drop, and an offered load has the rates that it was given. */
@@ -268,6 +276,24 @@ public record Tradeoff(
   @JsonProperty
   public Long p99Ns() {
     return summary.latency().p99Ns();
+  }
+
+  /** Returns the p99 that counts stalls; null if there are too few samples, or no histograms. */
+  @JsonProperty
+  public Long clientP99Ns() {
+    Double ns = summary.metrics().get(Metric.CLIENT_P99_NS.label());
+    return ns == null ? null : Long.valueOf(Math.round(ns));
+  }
+
+  /** Returns its bottleneck; null if it has none, or an older and coarser rule gave it. */
+  @JsonProperty
+  public Limit limit() {
+    return summary.metrics().containsKey(Metric.CORES.label()) ? summary.limit() : null;
+  }
+
+  /** Returns what its replicas share, such as {@code one disk}, if that is its limit. */
+  public Optional<String> sharing() {
+    return Sharing.limiting(point(), limit());
   }
 
   /** Returns the median latency with one writer; null without {@link #lone}. */

@@ -179,6 +179,11 @@ class ChoicesTest {
             .tradeoffs()
             .getFirst()
             .rows();
+    assertTrue(
+        TuneHint.command(Samples.run(), rows.getFirst(), rows)
+            .orElseThrow()
+            .endsWith("--quorum 1,3/1/3 --loopback"),
+        "the table's replicas use TCP");
     assertEquals(
         Optional.of(
             "ackmark tune --slo 'p99<20ms' --rate 2k/s --lose nothing --store --record-bytes 1KiB"

@@ -104,4 +104,18 @@ class LatencyHistogramTest {
     assertEquals(0, recorder.take().count());
     assertEquals(2, first.count(), "what was taken does not change");
   }
+
+  /**
+   * Half of the time is a stall, in which 64 writers wait: 1 % of arrivals wait over 98 % of it.
+   */
+  @Test
+  void shouldNotHideAStallThatFewWritersWaitedFor() {
+    LatencyHistogram times = new LatencyHistogram();
+    times.record(100_000, 64 * 5_000);
+    assertEquals(100_000, times.clientP99Ns(), 100, "there is nothing to correct");
+    times.record(500_000_000, 64);
+    assertEquals(100_000, times.latency().p99Ns(), 100);
+    assertEquals(490e6, times.clientP99Ns(), 10e6);
+    assertEquals(null, new LatencyHistogram().clientP99Ns());
+  }
 }

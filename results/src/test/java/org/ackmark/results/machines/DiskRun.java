@@ -7,10 +7,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
+import org.ackmark.results.Limit;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Run;
@@ -115,5 +119,13 @@ public final class DiskRun {
       observations.forEach(log::append);
     }
     return directory.path();
+  }
+
+  /** Gives all measurements so far this limit. */
+  DiskRun limitedBy(Limit.Cause cause) {
+    observations.replaceAll(it ->
+        it.withLimit(new Limit(cause, "Evidence.", null))
+            .withMetrics(new TreeMap<>(Map.of(Metric.CORES.label(), 2.0))));
+    return this;
   }
 }

@@ -1,6 +1,7 @@
 package org.ackmark.results.machines;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Limit;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashSamples;
@@ -212,5 +214,14 @@ class MachinesTest {
     Map<String, Price> prices = Map.of("db1", new Price("40 €", 40, "€"));
     assertEquals(
         25, Machines.of(reader.disks(), prices).disks().getFirst().commitsPerSecondPerPrice());
+  }
+
+  @Test
+  void shouldNotCreditADiskWithWhatTheCpuDecided() {
+    run("a").commits("group", 64, 1_000).limitedBy(Limit.Cause.SYNC_TIME).written();
+    run("b").commits("group", 64, 2_000).limitedBy(Limit.Cause.SYNC_TIME).written();
+    assertFalse(machines().sentence().contains("CPU"), machines().sentence());
+    run("c").commits("group", 64, 4_000).limitedBy(Limit.Cause.ONE_CORE).written();
+    assertTrue(machines().sentence().contains("The CPU limited c, so"), machines().sentence());
   }
 }

@@ -1,13 +1,15 @@
 package org.ackmark.results.summary;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.HostUse;
 import org.ackmark.results.Limit;
-import org.ackmark.results.Replication;
+import org.ackmark.results.Observation;
 import org.junit.jupiter.api.Test;
 
 class HostBottleneckTest {
@@ -28,6 +30,7 @@ class HostBottleneckTest {
     double capacity = GIGABIT;
     double usedCpus = 0.5;
     double throttledPercent;
+    double diskPercent = 50;
 
     Host(String name) {
       this.name = name;
@@ -38,7 +41,7 @@ class HostBottleneckTest {
           name,
           null,
           syncNs,
-          50.0,
+          diskPercent,
           reply,
           reply,
           0.0,
@@ -47,7 +50,8 @@ class HostBottleneckTest {
           null,
           usedCpus,
           2.0,
-          throttledPercent);
+          throttledPercent,
+          null);
     }
 
     HostUse follower() {
@@ -55,15 +59,34 @@ class HostBottleneckTest {
     }
   }
 
-  private HostBottleneck at(int w) {
-    HostUse leader = athens.use(null, byzantium.bytesPerSecond + cyrene.bytesPerSecond);
-    return new HostBottleneck(
-        List.of(leader, byzantium.follower(), cyrene.follower()),
-        new Replication("log", 3, 4 - w, w, "SYNCED", "hosts"));
+  private Double leaderCapacity;
+
+  private Observation at(int w, double commitNs) {
+    HostUse leader =
+        athens
+            .use(null, byzantium.bytesPerSecond + cyrene.bytesPerSecond)
+            .withLinkCapacityBytesPerSecond(leaderCapacity);
+    return on(List.of(leader, byzantium.follower(), cyrene.follower()), w, commitNs);
   }
 
-  private void assertNames(Limit.Cause cause, String host, int w, double p50Ns) {
-    Limit limit = at(w).limit(p50Ns).orElseThrow();
+  private static Observation on(List<HostUse> hosts, int w, double commitNs) {
+    Window window = new Window();
+    window.replicas = 3;
+    window.w = w;
+    window.hosts = hosts;
+    window.rate = 1e9 * window.writers / commitNs;
+    window.syncNs = hosts.getFirst().syncNs();
+    window.smallSyncNs = window.syncNs;
+    window.diskBytesPerSecond = 5e9;
+    return window.builder().ok();
+  }
+
+  private Optional<String> slowest(int w) {
+    return HostBottleneck.slowestOf(List.of(at(w, 2 * MS)));
+  }
+
+  private void assertNames(Limit.Cause cause, String host, int w, double commitNs) {
+    Limit limit = HostBottleneck.of(at(w, commitNs)).orElseThrow();
     assertEquals(cause + " " + host, limit.cause() + " " + limit.host(), limit.details());
   }
 
@@ -73,18 +96,25 @@ class HostBottleneckTest {
     cyrene.replyNs = 2.5 * MS;
 
     assertNames(Limit.Cause.SYNC_TIME, null, 3, 3 * MS);
-    assertEquals(Optional.empty(), at(3).slowest());
-    assertEquals(Optional.empty(), at(3).limit(100 * MS), "the hosts do not explain this");
+    assertEquals(Optional.empty(), slowest(3));
+    for (Host host : List.of(athens, byzantium, cyrene)) {
+      host.diskPercent = 2;
+      host.usedCpus = 0.02;
+    }
+    assertEquals(
+        Optional.empty(), HostBottleneck.of(at(3, 100 * MS)), "the hosts do not explain this");
   }
 
   @Test
   void shouldNameASlowDiskOnlyIfCommitsWaitForIt() {
     cyrene.syncNs = 50 * MS;
     cyrene.replyNs = 51 * MS;
+    cyrene.diskPercent = 98;
 
     assertNames(Limit.Cause.SYNC_TIME, "cyrene", 3, 52 * MS);
     assertNames(Limit.Cause.SYNC_TIME, null, 2, 2 * MS);
-    String said = at(2).slowest().orElseThrow();
+    String said = slowest(2).orElseThrow();
+    assertTrue(said.contains("A sync took 50.0 ms on cyrene"), said);
     assertTrue(said.startsWith("The slowest follower is cyrene"), said);
     assertTrue(
         said.contains("until another follower fails; then a commit takes at least 51"), said);
@@ -102,7 +132,7 @@ class HostBottleneckTest {
     byzantium.replyNs = 40 * MS;
     byzantium.capacity = 2.2e6;
     assertNames(Limit.Cause.LINK_BANDWIDTH, "byzantium", 3, 41 * MS);
-    assertEquals(Limit.WIDER_LINK, at(3).limit(41 * MS).orElseThrow().advice());
+    assertFalse(Bottleneck.of(at(3, 41 * MS)).advice().contains("in flight"));
 
     byzantium.capacity = GIGABIT;
     byzantium.roundTripNs = 38 * MS;
@@ -124,8 +154,21 @@ class HostBottleneckTest {
       follower.replyNs = 40 * MS;
       follower.capacity = 4.4e6;
     }
-
+    leaderCapacity = 4.4e6;
     assertNames(Limit.Cause.LINK_BANDWIDTH, "athens", 3, 41 * MS);
+    leaderCapacity = 8.8e6;
+    assertNotEquals(Limit.Cause.LINK_BANDWIDTH, Bottleneck.of(at(3, 41 * MS)).cause());
+  }
+
+  @Test
+  void shouldNameAFullCardAlthoughTheRoundTripIsLongToo() {
+    for (Host follower : List.of(byzantium, cyrene)) {
+      follower.replyNs = 8 * MS;
+      follower.roundTripNs = 6 * MS;
+    }
+    assertNames(Limit.Cause.NETWORK, null, 2, 8 * MS);
+    leaderCapacity = 4.4e6;
+    assertNames(Limit.Cause.LINK_BANDWIDTH, "athens", 2, 8 * MS);
   }
 
   @Test
@@ -142,8 +185,6 @@ class HostBottleneckTest {
     List<HostUse> hosts =
         List.of(
             athens.use(null, 0), byzantium.follower(), HostUse.lost("cyrene", "stopped answering"));
-    Replication all = new Replication("log", 3, 1, 3, "SYNCED", "hosts");
-
-    assertEquals(Optional.empty(), new HostBottleneck(hosts, all).limit(2 * MS));
+    assertEquals(Optional.empty(), HostBottleneck.of(on(hosts, 3, 2 * MS)));
   }
 }

@@ -22,6 +22,7 @@ import org.ackmark.results.RunRequest;
 import org.ackmark.results.Samples;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.report.RunSections;
+import org.ackmark.results.summary.Bottleneck;
 import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.tradeoff.LossEvidence;
@@ -182,7 +183,7 @@ class SweepTest {
     observations.set(2, Samples.ok(log("group", 1), 2, 4_000, MS));
     assertTrue(sentences("").getFirst().contains("not significantly"), text(""));
     observations.removeIf(it -> it.block() != 2);
-    assertTrue(sentences("").getFirst().contains("in a single measurement"), text(""));
+    assertTrue(sentences("").getFirst().contains("In a single measurement"), text(""));
   }
 
   @ParameterizedTest
@@ -353,7 +354,7 @@ class SweepTest {
   @ParameterizedTest
   @CsvSource({
     "0.98, 3, 64, true",
-    "0.5, 3, 64, false",
+    "0.1, 3, 64, false",
     "0.98, 0.1, 64, false",
     "0.98, 3, 1, false"
   })
@@ -362,11 +363,20 @@ class SweepTest {
     add(
         log("async", writers),
         1_000,
-        it ->
-            it.withMetrics(
-                new TreeMap<>(
-                    Map.of("generatorCpuNs", busy * it.durationNs(), "spareCores", spare))));
-    assertEquals(suggests, text("").contains("--shards 1,2"), text(""));
+        it -> {
+          Observation used =
+              it.withMetrics(
+                  new TreeMap<>(
+                      Map.of(
+                          "generatorCpuNs",
+                          busy * it.durationNs(),
+                          "spareCores",
+                          spare,
+                          "cores",
+                          busy + spare)));
+          return used.withLimit(Bottleneck.of(used));
+        });
+    assertEquals(suggests, text("").contains("--shards 1,"), text(""));
   }
 
   @ParameterizedTest

@@ -55,7 +55,7 @@ class MixedTableTest {
   void shouldNotLendTheLossOfALogAloneToItsReplicas() {
     StoreRun run = StoreRun.ofTwelveRows(1);
     run.losses.removeIf(loss -> !loss.alone());
-    assertRow(run.text(), "group 2 of 3 .* untested. untested. untested.");
+    assertRow(run.text(), "group .* 450 µs untested. untested. untested.");
     assertRow(run.text(), "To also survive a machine failure, consider .*");
   }
 

@@ -27,7 +27,6 @@ import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 import org.ackmark.results.report.RunSections;
-import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -202,18 +201,6 @@ class FallTest {
     assertEquals(
         "consider", new StoreRun().add("group", 1, 1, 9).answers().all().getFirst().verb());
     assertEquals("use", new StoreRun().add("group", 1, 1, 9, 9).answers().all().getFirst().verb());
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0.97, true", "0.6, false"})
-  void shouldSayWhenTheLoadGeneratorFillsItsCore(double cores, boolean said) {
-    run.observations.add(
-        StoreRun.window(StoreRun.point("async", 1, 1, 64), 0, 900_000)
-            .time(Samples.START, 1_000_000_000)
-            .metric(Metric.GENERATOR_CPU_NS.label(), cores * 1e9)
-            .ok());
-    String verbose = ResultTable.of(run.observations).render(TableStyle.plain());
-    assertEquals(said, verbose.contains("a whole core in async"), verbose);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package org.ackmark.bench.machine.limit;
 
 import java.util.EnumSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.ackmark.results.Limit;
@@ -8,8 +9,8 @@ import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Quantities;
 
 /**
- * Identifies the bottleneck that limits a log's throughput or causes its tail latency. Has no side
- * effects.
+ * Finds what interferes with a log's throughput from outside, and what causes its tail latency. Has
+ * no side effects.
  */
 record BottleneckAnalysis(MachineUse machine, LogUse log) {
   /** Pauses that take this share of the time matter to a rate. */
@@ -21,29 +22,50 @@ record BottleneckAnalysis(MachineUse machine, LogUse log) {
   /** Steal also counts the wake-ups of a machine that often waits for its disk. */
   private static final double LARGE_LOST_PERCENT = 25;
 
-  private static final double BUSY_CPU_SHARE = 0.85;
-  private static final double BUSY_DEVICE_SHARE = 0.5;
+  /**
+   * A log that mostly waits for its disk is not slowed by losing a share of its little CPU time.
+   */
+  private static final double MIN_LOST_CORES = 0.2;
+
+  private static final Set<Cause> MAY_BE_THROTTLED =
+      EnumSet.of(Cause.SYNC_TIME, Cause.BANDWIDTH, Cause.UNKNOWN);
   private static final Set<Cause> PAUSED = EnumSet.of(Cause.PAUSED_MACHINE, Cause.CPU_QUOTA);
 
   private DeviceBottleneck device() {
     return new DeviceBottleneck(machine.device(), log);
   }
 
-  Limit ofRate() {
-    return withStalls(pausedRate().orElseGet(this::runningRate));
+  /** Returns the limit that the log's own use of resources gives, unless something overrides it. */
+  Limit ofRate(Limit found) {
+    if (found.cause() == Cause.LINK_BANDWIDTH) { // a link that is full can't have rested much
+      return withStalls(found);
+    }
+    return withStalls(
+        pausedRate()
+            .or(() ->
+                device()
+                    .outside()
+                    .filter(it -> MAY_BE_THROTTLED.contains(found.cause()))
+                    .filter(it -> it.cause() != Cause.UNKNOWN))
+            .orElse(found));
   }
 
-  Limit ofLateSender() {
-    Limit limit = ofRate();
-    boolean cpusLeft = limit.cause() == Cause.PROCESSOR && !uses(machine.cpus());
-    return cpusLeft
-        ? sender("The load generator's single thread could not append at this rate.")
+  Limit ofLateSender(Limit found) {
+    Limit limit = ofRate(found);
+    return limit.cause() == Cause.ONE_CORE
+        ? new Limit(
+            Cause.SENDER,
+            "The load generator's single thread could not append at this rate.",
+            limit.advice())
         : limit;
   }
 
   private Optional<Limit> pausedRate() {
+    double lostPercent = Objects.requireNonNullElse(machine.lostCpuPercent(), 0.0);
     boolean lost =
-        machine.lostCpuPercent() != null && machine.lostCpuPercent() >= LARGE_LOST_PERCENT;
+        lostPercent >= LARGE_LOST_PERCENT
+            && (machine.usedCpus() == null
+                || machine.usedCpus() * lostPercent >= MIN_LOST_CORES * (100 - lostPercent));
     if (machine.throttledShare() >= LARGE_SHARE) {
       return Optional.of(quota());
     }
@@ -54,32 +76,11 @@ record BottleneckAnalysis(MachineUse machine, LogUse log) {
       return Optional.empty();
     }
     // Heavy writers also make a host pause the machine, but cost the log more at the device.
-    boolean mostlyAtDevice = log.busyShare() >= 2 * machine.share(Wait.PAUSED_MACHINE);
+    boolean mostlyAtDevice = log.disk().busyShare() >= 2 * machine.share(Wait.PAUSED_MACHINE);
     return device()
         .otherWriters()
         .filter(_ -> mostlyAtDevice)
         .or(() -> Optional.of(pausedMachine()));
-  }
-
-  private Limit runningRate() {
-    if (uses(machine.cpus()) || (!log.commitsWait() && uses(log.shards()))) {
-      return processor();
-    }
-    if (log.busyShare() >= BUSY_DEVICE_SHARE) {
-      return device().limit();
-    }
-    if ((log.seenWhole() && uses(log.shards())) || machine.share(Wait.PROCESSOR) >= LARGE_SHARE) {
-      return processor();
-    }
-    return device()
-        .declaredCap()
-        .or(device()::otherWriters)
-        .orElseGet(() ->
-            new Limit(Cause.UNKNOWN, "Neither the disk nor the CPU appeared saturated.", null));
-  }
-
-  private boolean uses(int cpus) {
-    return machine.usedCpus() != null && machine.usedCpus() >= BUSY_CPU_SHARE * cpus;
   }
 
   Limit ofSlowCommits(SlowCommits slow) {
@@ -179,7 +180,9 @@ record BottleneckAnalysis(MachineUse machine, LogUse log) {
     return new Limit(
         Cause.PROCESSOR,
         (used + waited).strip(),
-        "Stop other programs, or use faster or more CPUs.");
+        machine.usedCpus() != null && machine.usedCpus() < machine.cpus() / 2.0
+            ? "Stop other programs, or give this one CPUs of its own."
+            : "Use more CPUs.");
   }
 
   private static Limit sender(String evidence) {

@@ -4,10 +4,11 @@ import java.util.Optional;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.summary.DiskUse;
 
 /**
- * Diagnoses why the disk is a log's bottleneck: an IOPS limit, bandwidth, other writers or sync
- * latency. Has no side effects.
+ * Diagnoses why the disk is a log's bottleneck: a throttle, other writers, or its own speed. Has no
+ * side effects.
  *
  * @param device null if device write counters are unavailable
  */
@@ -29,7 +30,7 @@ record DeviceBottleneck(DeviceUse device, LogUse log) {
   private static final double IDLE_BYTES_PER_SECOND = 8 << 20;
 
   private static final double IDLE_FLUSHES_PER_SECOND = 50;
-  private static final long LARGE_SYNC_BYTES = 128 << 10;
+
   private static final double MIN_THROTTLED_SHARE = 0.4;
 
   private static final String FEWER_SYNCS =
@@ -37,12 +38,16 @@ record DeviceBottleneck(DeviceUse device, LogUse log) {
   private static final String FEWER_BYTES =
       "Write smaller records, or provide more disk bandwidth.";
 
+  /** Returns the limit of a log that is known to wait for the disk. */
   Limit limit() {
-    return declaredCap()
-        .or(this::otherWriters)
-        .or(this::hiddenCap)
-        .or(this::bandwidth)
-        .orElseGet(this::syncTime);
+    return outside().orElseGet(this::own);
+  }
+
+  /** Returns the throttle or the neighbour that holds the disk back, if there is one. */
+  Optional<Limit> outside() {
+    return log.disk().isShared()
+        ? Optional.empty()
+        : declaredCap().or(this::otherWriters).or(this::hiddenCap);
   }
 
   /** Returns the cap of a cgroup, if the device is used up to it. */
@@ -106,9 +111,9 @@ record DeviceBottleneck(DeviceUse device, LogUse log) {
   private Optional<Limit> hiddenCap() {
     if (device == null
         || !device.steady()
-        || log.busyShare() < MIN_THROTTLED_SHARE
+        || log.disk().busyShare() < MIN_THROTTLED_SHARE
         || log.medianSyncNs() == null
-        || log.meanSyncNs() < 3 * log.medianSyncNs()) {
+        || log.disk().syncNs() < 3 * log.medianSyncNs()) {
       return Optional.empty();
     }
     String evidence =
@@ -117,43 +122,22 @@ record DeviceBottleneck(DeviceUse device, LogUse log) {
                 Quantities.rate(device.writesPerSecond()),
                 rate(device.bytesPerSecond()),
                 Quantities.time(log.medianSyncNs()));
-    return log.bytesPerSync() >= LARGE_SYNC_BYTES
+    return log.disk().bytesPerSync() >= DiskUse.LARGE_SYNC_BYTES
         ? limit(Cause.BANDWIDTH, evidence, FEWER_BYTES)
         : limit(Cause.OPERATION_CAP, evidence, FEWER_SYNCS + ", or raise the volume's limits.");
   }
 
-  private Optional<Limit> bandwidth() {
+  private Limit own() {
     if (log.syncsPerSecond() == 0) {
       String evidence =
           "The log never syncs, but its writes still blocked at a throughput of %s."
               .formatted(rate(log.bytesPerSecond()));
-      return limit(Cause.UNKNOWN, evidence, null);
+      return new Limit(Cause.UNKNOWN, evidence, null);
     }
-    if (log.smallSyncNs() == null
-        || log.bytesPerSync() < LARGE_SYNC_BYTES
-        || log.meanSyncNs() < 2 * log.smallSyncNs()) {
-      return Optional.empty();
-    }
-    String evidence =
-        "The log wrote %s. Syncing %s took %s, compared with %s for a small write."
-            .formatted(
-                rate(log.bytesPerSecond()),
-                Quantities.size(log.bytesPerSync()),
-                Quantities.time(log.meanSyncNs()),
-                Quantities.time(log.smallSyncNs()));
-    return limit(Cause.BANDWIDTH, evidence, FEWER_BYTES);
-  }
-
-  private Limit syncTime() {
-    String mean = Quantities.time(log.meanSyncNs());
-    String time =
-        log.maxCallNs() == null
-            ? "takes about " + mean
-            : "took " + mean + " on average and up to " + Quantities.time(log.maxCallNs());
-    String evidence =
-        "Each write and sync %s, at %s syncs/s."
-            .formatted(time, Quantities.rate(log.syncsPerSecond()));
-    return new Limit(Cause.SYNC_TIME, evidence, FEWER_SYNCS + ", or use a faster device.");
+    Limit limit = log.disk().limit();
+    return log.maxCallNs() == null
+        ? limit
+        : limit.withMoreEvidence("The longest call took " + Quantities.time(log.maxCallNs()) + ".");
   }
 
   private static Optional<Limit> limit(Cause cause, String evidence, String advice) {

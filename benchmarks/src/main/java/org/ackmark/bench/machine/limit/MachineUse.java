@@ -61,17 +61,21 @@ public record MachineUse(
         elapsedNs, pauses, throttledNs, lostCpuPercent, used, cpus, cpuQuota, counted);
   }
 
-  /** Returns the throughput bottleneck of a saturated log. */
-  public Limit limitOfRate(LogUse log) {
-    return new BottleneckAnalysis(this, log).ofRate();
+  /**
+   * Returns the throughput bottleneck of a saturated log.
+   *
+   * @param found what the log's own use of resources says; pauses and throttles override it
+   */
+  public Limit limitOfRate(LogUse log, Limit found) {
+    return new BottleneckAnalysis(this, log).ofRate(found);
   }
 
   /**
    * Returns the bottleneck of an open-loop load that missed its target rate although the log was
    * not saturated.
    */
-  public Limit limitOfLateSender(LogUse log) {
-    return new BottleneckAnalysis(this, log).ofLateSender();
+  public Limit limitOfLateSender(LogUse log, Limit found) {
+    return new BottleneckAnalysis(this, log).ofLateSender(found);
   }
 
   /** Returns the cause of tail latency for a load that sustained its target rate. */

@@ -1,6 +1,6 @@
 /**
- * Identifies a benchmark's bottleneck from the CPU, disk and pause metrics collected during the
- * run.
+ * Finds what interferes with a benchmark from outside, and what its slowest commits waited for.
+ * Which of its own resources limits a log, {@link org.ackmark.results.summary.Bottleneck} decides.
  *
  * <pre>
  * MachineWatch (pauses, kernel counters) ──▶ MachineUse ──┐

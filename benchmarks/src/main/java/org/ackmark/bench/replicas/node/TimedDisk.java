@@ -19,13 +19,25 @@ public final class TimedDisk extends ForwardingDisk {
   private final LongAdder syncNs = new LongAdder();
   private final LongAdder writeNs = new LongAdder();
 
+  private final boolean timesAllWrites;
+
   public TimedDisk(Disk below) {
+    this(below, true);
+  }
+
+  private TimedDisk(Disk below, boolean timesAllWrites) {
     super(below);
+    this.timesAllWrites = timesAllWrites;
+  }
+
+  /** Leaves out writes to the page cache, which take hardly longer than reading the clock. */
+  public static TimedDisk ofDeviceCalls(Disk below) {
+    return new TimedDisk(below, false);
   }
 
   /** The sums of the calls that have ended. A write that is durable on return counts as a sync. */
   public record Times(long syncs, long syncNs, long writeNs) {
-    static final Times NONE = new Times(0, 0, 0);
+    public static final Times NONE = new Times(0, 0, 0);
   }
 
   public Times times() {
@@ -42,13 +54,16 @@ public final class TimedDisk extends ForwardingDisk {
     if (SegmentName.segmentNumber(name).isEmpty()) {
       return file;
     }
+    boolean timesWrites = timesAllWrites || method.direct() || method.syncsOnWrite();
     return new ForwardingFile(file) {
       @Override
       public void write(MemorySegment source, long sourceOffset, long lengthBytes, long fileOffset)
           throws IOException {
-        long startNs = System.nanoTime();
+        long startNs = timesWrites ? System.nanoTime() : 0;
         super.write(source, sourceOffset, lengthBytes, fileOffset);
-        add(method.syncsOnWrite(), startNs);
+        if (timesWrites) {
+          add(method.syncsOnWrite(), startNs);
+        }
       }
 
       @Override

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,9 +23,6 @@ import java.util.stream.Stream;
  */
 public record Hosts(List<Host> hosts, String secretFile, Keys tls, long patienceNs, String zone) {
   public static final long DEFAULT_PATIENCE_NS = TimeUnit.SECONDS.toNanos(20);
-
-  private static final Pattern LOOPBACK =
-      Pattern.compile("(?i)localhost|127(?:\\.[0-9]+){3}|\\[?(?::|(?:0:){6}0):1]?");
 
   /** PEM files on the measuring machine: see {@link org.ackmark.quorum.tcp.Tls}. */
   public record Keys(String certificate, String key, String authority) {}
@@ -60,11 +56,6 @@ public record Hosts(List<Host> hosts, String secretFile, Keys tls, long patience
    */
   public static Hosts read(Path file) {
     return HostsReader.read(file);
-  }
-
-  /** Returns whether a node has a non-loopback address. */
-  public boolean anyRemote() {
-    return !hosts.stream().allMatch(node -> LOOPBACK.matcher(node.host()).matches());
   }
 
   /** Returns the nodes that a quorum of this many replicas uses. */

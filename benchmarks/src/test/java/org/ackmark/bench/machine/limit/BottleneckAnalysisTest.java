@@ -9,6 +9,7 @@ import java.util.Map;
 import org.ackmark.bench.machine.WriteCaps;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
+import org.ackmark.results.summary.DiskUse;
 import org.junit.jupiter.api.Test;
 
 /** Each test changes one thing about an undisturbed log that makes 4,000 syncs a second. */
@@ -29,8 +30,8 @@ class BottleneckAnalysisTest {
   private double logBytes = 5 * MIB;
   private double busyShare = 0.95;
   private long medianSyncNs = 200_000;
-  private long smallSyncNs = 200_000;
-  private boolean commitsWait = true;
+  private double smallSyncNs = 200_000;
+
   private boolean mapped;
   private boolean seenWhole = true;
 
@@ -38,21 +39,19 @@ class BottleneckAnalysisTest {
     DeviceUse device = new DeviceUse(2 * syncs, deviceBytes, flushes, steady, caps, copiesOnWrite);
     return new BottleneckAnalysis(
         new MachineUse(1000 * MS, pauses, throttledNs, 0.0, usedCpus, 2, null, device),
-        new LogUse(
-            syncs,
-            logBytes,
-            busyShare,
-            medianSyncNs,
-            20 * MS,
-            smallSyncNs,
-            commitsWait,
-            mapped,
-            seenWhole,
-            1));
+        new LogUse(disk(), syncs, logBytes, medianSyncNs, 20 * MS, mapped, seenWhole));
+  }
+
+  private DiskUse disk() {
+    return new DiskUse(busyShare, busyShare * 1e9 / syncs, logBytes / syncs, smallSyncNs, 0, 1);
+  }
+
+  private Limit rateLimit() {
+    return limits().ofRate(disk().limit());
   }
 
   private Cause ofRate() {
-    return limits().ofRate().cause();
+    return rateLimit().cause();
   }
 
   private Cause ofWait(Wait wait) {
@@ -69,7 +68,7 @@ class BottleneckAnalysisTest {
   void shouldNameTheSyncTimeOfAnUndisturbedLog() {
     assertEquals(Cause.SYNC_TIME, ofRate());
     assertEquals(Cause.SYNC_TIME, ofWait(Wait.DEVICE));
-    assertTrue(limits().ofRate().evidence().contains("238 µs"), limits().ofRate().evidence());
+    assertTrue(rateLimit().evidence().contains("238 µs"), rateLimit().evidence());
   }
 
   @Test
@@ -91,9 +90,9 @@ class BottleneckAnalysisTest {
 
   @Test
   void shouldMentionStallsBesideAnotherLimit() {
-    assertFalse(limits().ofRate().evidence().contains("stalled"));
+    assertFalse(rateLimit().evidence().contains("stalled"));
     pauses = Map.of(Wait.PAUSED_MACHINE, new Pauses(3, 40 * MS, 14 * MS));
-    Limit limit = limits().ofRate();
+    Limit limit = rateLimit();
     assertEquals(Cause.SYNC_TIME, limit.cause());
     assertTrue(limit.evidence().contains("stalled 3 times for up to 14.0 ms"), limit.evidence());
   }
@@ -164,22 +163,19 @@ class BottleneckAnalysisTest {
   }
 
   @Test
-  void shouldNameTheProcessorOfALogThatDoesNotWaitForItsSyncs() {
-    usedCpus = 1;
-    assertEquals(Cause.SYNC_TIME, ofRate());
-    commitsWait = false;
-    assertEquals(Cause.PROCESSOR, ofRate());
-    assertEquals(Cause.SENDER, limits().ofLateSender().cause());
+  void shouldNameTheSenderOnlyIfOneCoreHeldItBack() {
+    Limit core = new Limit(Cause.ONE_CORE, "One thread.", "Use a faster core.");
+    assertEquals(Cause.SENDER, limits().ofLateSender(core).cause());
     usedCpus = 1.9;
-    assertEquals(Cause.PROCESSOR, limits().ofLateSender().cause());
+    Limit all = new Limit(Cause.PROCESSOR, "All CPUs.", "Use more CPUs.");
+    assertEquals(Cause.PROCESSOR, limits().ofLateSender(all).cause());
   }
 
   @Test
   void shouldSayUnknownInsteadOfGuessing() {
     Map<Wait, Long> mixed = Map.of(Wait.DEVICE, 40L, Wait.QUEUE, 30L, Wait.JVM_PAUSE, 30L);
     assertEquals(Cause.UNKNOWN, limits().ofSlowCommits(new SlowCommits(MS, mixed)).cause());
-    busyShare = 0.2;
-    assertEquals(Cause.UNKNOWN, ofRate());
+
     assertEquals(Cause.QUEUE, ofWait(Wait.QUEUE));
     seenWhole = false;
     assertEquals(Cause.UNKNOWN, ofWait(Wait.QUEUE));

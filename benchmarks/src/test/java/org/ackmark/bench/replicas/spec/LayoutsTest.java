@@ -78,8 +78,9 @@ class LayoutsTest {
     MeasuredRoutes routes =
         new MeasuredRoutes(
             List.of(
-                new MeasuredRoutes.ToHost("byzantium", "b", new Route(1_000, 0, 1), false),
-                new MeasuredRoutes.ToHost("cyrene", "c", new Route(9_000, 0, 1), false)));
+                new MeasuredRoutes.ToHost("byzantium", "b", new Route(1_000, 0, 1), false, null),
+                new MeasuredRoutes.ToHost("cyrene", "c", new Route(9_000, 0, 1), false, null)),
+            null);
     assertEquals(List.of("a", "a without b"), layouts(routes.addedTo(REAL), 2));
     assertThrows(IllegalArgumentException.class, () -> new Layouts(REAL, 3, 2, Optional.of("b")));
   }

@@ -24,6 +24,7 @@ import org.ackmark.results.sweep.Axis;
 import org.ackmark.results.sweep.Sweep;
 import org.ackmark.results.sweep.Sweep.Step;
 import org.ackmark.results.text.Columns;
+import org.ackmark.results.tradeoff.Tail;
 import org.ackmark.results.tradeoff.Tradeoff;
 
 /**
@@ -66,13 +67,15 @@ final class SweepChart extends Chart<SweepChart.Panel> {
           Tradeoff::interval,
           rate -> Quantities.rate(rate) + "/s",
           rate -> Quantities.roundRate(rate) + "/s");
-  private static final Measure TAIL =
-      new Measure(
-          "p99 latency",
-          Tradeoff::p99Ns,
-          SweepChart::p99Interval,
-          Quantities::time,
-          Quantities::exactTime);
+
+  private static Measure latency(Tail tail) {
+    return new Measure(
+        tail.words() + " latency",
+        tail::ns,
+        row -> p99Interval(tail, row),
+        Quantities::time,
+        Quantities::exactTime);
+  }
 
   SweepChart() {
     super(
@@ -101,6 +104,7 @@ final class SweepChart extends Chart<SweepChart.Panel> {
 
   @Override
   public Columns<Step> numbers(Panel panel) {
+    Tail tail = Tail.of(panel.content.steps().map(Step::row).toList());
     return Columns.of(panel.content.steps().filter(Step::hasRate).toList())
         .text("conditions", _ -> panel.content.conditions())
         .text("log", step -> step.row().title())
@@ -108,19 +112,19 @@ final class SweepChart extends Chart<SweepChart.Panel> {
         .number("per second", step -> Quantities.rate(step.row().perSecond()))
         .number(
             "ratio (95% CI)", step -> step.row().ratio() == null ? "" : step.row().ratio().words())
-        .number("p99", step -> Quantities.time(step.row().p99Ns()));
+        .number(tail.words(), step -> Quantities.time(tail.ns(step.row())));
   }
 
   /**
    * The table's p99 is of all blocks together, and a stall can put it outside the typical block's
    * interval.
    */
-  private static RateInterval p99Interval(Tradeoff row) {
+  private static RateInterval p99Interval(Tail tail, Tradeoff row) {
     double[] ns =
         Summary.used(row.observations()).stream()
-            .map(it -> it.latency().p99Ns())
+            .map(tail::ns)
             .filter(it -> it != null && it > 0)
-            .mapToDouble(Long::doubleValue)
+            .mapToDouble(Double::doubleValue)
             .toArray();
     return ns.length < MIN_BLOCKS_FOR_INTERVAL || row.hasSustainedRate()
         ? null
@@ -141,7 +145,8 @@ final class SweepChart extends Chart<SweepChart.Panel> {
         range.getMin() > 0 && range.getMax() > WIDE * range.getMin()
             ? LogScale.around(extent(rows, RATE))
             : LinearScale.upTo(extent(rows, RATE));
-    Scale times = LogScale.around(extent(rows, TAIL));
+    Measure tail = latency(Tail.of(rows));
+    Scale times = LogScale.around(extent(rows, tail));
     List<String> names =
         ofAllRuns.stream()
             .flatMap(it -> it.content.lines().stream())
@@ -151,7 +156,7 @@ final class SweepChart extends Chart<SweepChart.Panel> {
     for (Panel panel : panels) {
       canvas.panels(
           2,
-          List.of(RATE, TAIL),
+          List.of(RATE, tail),
           _ -> HEIGHT,
           (measure, place) -> {
             Plot plot = plot(panel, measure, measure.equals(RATE) ? rates : times, place, canvas);

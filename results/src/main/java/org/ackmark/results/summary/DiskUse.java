@@ -1,0 +1,156 @@
+package org.ackmark.results.summary;
+
+import static org.ackmark.results.summary.HostBottleneck.known;
+
+import java.util.Comparator;
+import java.util.List;
+import org.ackmark.results.Cost;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.HostUse;
+import org.ackmark.results.Limit;
+import org.ackmark.results.Limit.Cause;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
+
+/**
+ * How one log used its disk during a measurement, beside what that disk does for a single writer.
+ * An amount is 0 if it was not measured. Immutable.
+ *
+ * @param busyShare the share of the time that the log spent in syncs
+ * @param syncNs the mean time of a sync, with the writes that wait for the device
+ * @param smallSyncNs the probed time of a small write and its sync
+ * @param probedBytesPerSecond the probed bandwidth
+ * @param replicas how many replicas have their files on this disk
+ */
+public record DiskUse(
+    double busyShare,
+    double syncNs,
+    double bytesPerSync,
+    double smallSyncNs,
+    double probedBytesPerSecond,
+    int replicas) {
+
+  /** The size of the probe's small write, and the least that a sync writes. */
+  private static final double PAGE_BYTES = 4096;
+
+  /** If a sync of so many bytes takes longer than the probe predicts, its bytes are the reason. */
+  public static final long LARGE_SYNC_BYTES = 128 << 10;
+
+  /** Syncs that take so much longer than alone would gain as much from a disk of their own. */
+  private static final double MIN_SHARED_SLOWDOWN = 1.3;
+
+  /** Returns the use of the measuring machine's disk. */
+  public static DiskUse of(Observation window) {
+    Cost cost = window.cost();
+    double rate = known(cost.commitsPerSecond());
+    int copies = Replication.of(window.point()).map(Replication::replicas).orElse(1);
+    int here = Replication.sharingMachine(window.point());
+    double smallNs = window.probeBeforeP50Ns() == null ? 0 : window.probeBeforeP50Ns();
+    double bandwidth = Metric.PROBED_BYTES_PER_SECOND.of(window).orElse(0);
+    double device = Metric.DEVICE_BUSY_SHARE.of(window).orElse(0);
+    double syncNs = Metric.MEAN_SYNC_NS.of(window).orElse(0);
+    if (syncNs > 0) {
+      double share = Metric.SYNC_SHARE.of(window).orElse(0);
+      double syncs = window.point().shards() * share * 1e9 / syncNs;
+      // Commits also wait for the syncs of other replicas, or for the kernel's write-back.
+      boolean onlyOwn = here == 1 && window.point().guarantee() == Guarantee.POWER_LOSS;
+      return new DiskUse(
+          Math.min(1, onlyOwn ? share : Math.max(share, device)),
+          syncNs,
+          syncs == 0 ? 0 : known(cost.bytesPerCommit()) / copies * rate / syncs,
+          smallNs,
+          bandwidth,
+          here);
+    }
+    // The syncs of a third-party log are not timed, but the kernel counts what they cause.
+    double syncs =
+        rate * Metric.DEVICE_SYNCS_PER_COMMIT.of(window).orElse(known(cost.syncsPerCommit()));
+    double busy = Math.min(1, device > 0 ? device : syncs * smallNs / 1e9);
+    double perSync = Math.max(1, syncs / here);
+    return new DiskUse(
+        busy,
+        busy * 1e9 / perSync,
+        known(cost.deviceBytesPerCommit()) / here * rate / perSync,
+        smallNs,
+        bandwidth,
+        here);
+  }
+
+  /** Returns the use of a follower's disk, which was not probed, and is taken to be like this. */
+  DiskUse on(HostUse follower, double bytesPerSecond) {
+    double busy = known(follower.diskBusyPercent()) / 100;
+    double ns = known(follower.syncNs());
+    double bytes = busy == 0 ? 0 : bytesPerSecond * ns / 1e9 / busy;
+    return new DiskUse(busy, ns, bytes, smallSyncNs, probedBytesPerSecond, 1);
+  }
+
+  /** Returns whether the other replicas on this disk slowed its syncs. */
+  public boolean isShared() {
+    return replicas > 1 && syncNs >= MIN_SHARED_SLOWDOWN * aloneNs();
+  }
+
+  private double aloneNs() {
+    return smallSyncNs + transferNs(Math.max(0, bytesPerSync - PAGE_BYTES));
+  }
+
+  private double transferNs(double bytes) {
+    return probedBytesPerSecond == 0 ? 0 : 1e9 * bytes / probedBytesPerSecond;
+  }
+
+  /** Returns the part of a sync's time that depends on its bytes. */
+  private double bandwidthPart() {
+    double fixedNs = Math.max(0, smallSyncNs - transferNs(PAGE_BYTES));
+    double bytesNs = transferNs(Math.max(PAGE_BYTES, bytesPerSync));
+    double wholeNs = Math.max(1, Math.max(syncNs, fixedNs + bytesNs));
+    return bytesPerSync >= LARGE_SYNC_BYTES ? 1 - fixedNs / wholeNs : bytesNs / wholeNs;
+  }
+
+  /** Returns the limit of a log that is known to wait for this disk. */
+  public Limit limit() {
+    return shares(1, null).stream().max(Comparator.comparingDouble(Share::value)).get().limit();
+  }
+
+  /** Divides the time for which commits wait for this disk among its causes. */
+  List<Share> shares(double waitShare, String host) {
+    String time = Quantities.time(syncNs);
+    if (isShared()) {
+      String alone = smallSyncNs == 0 ? "" : ", and about " + Quantities.time(aloneNs()) + " alone";
+      return List.of(
+          new Share(
+              waitShare,
+              new Limit(
+                  Cause.SHARED_DISK,
+                  "A sync took %s with %s replicas on one disk%s.".formatted(time, replicas, alone),
+                  "Give each replica its own disk, or its own host with --ssh.")));
+    }
+    // A disk that is unlike the probed one may have large syncs because they are slow, or vice
+    // versa.
+    double part = host != null && bytesPerSync >= LARGE_SYNC_BYTES ? 0.5 : bandwidthPart();
+    String where = host == null ? "" : " on " + host;
+    return List.of(
+        new Share(
+            waitShare * (1 - part),
+            new Limit(
+                Cause.SYNC_TIME,
+                "A sync took %s%s, and the disk was in use for %s of the time."
+                    .formatted(time, where, Share.percent(busyShare)),
+                "Use a disk that syncs faster, or more commits per sync.",
+                host)),
+        new Share(
+            waitShare * part,
+            new Limit(
+                Cause.BANDWIDTH,
+                "Syncing %s took %s%s%s."
+                    .formatted(
+                        Quantities.size(Math.round(Math.max(PAGE_BYTES, bytesPerSync))),
+                        time,
+                        where,
+                        smallSyncNs == 0 || host != null
+                            ? ""
+                            : ", and a small write " + Quantities.time(smallSyncNs)),
+                "Use a disk with more bandwidth, or smaller records.",
+                host)));
+  }
+}

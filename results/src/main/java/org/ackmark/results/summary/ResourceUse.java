@@ -1,0 +1,162 @@
+package org.ackmark.results.summary;
+
+import static org.ackmark.results.summary.HostBottleneck.known;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.HostUse;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.Replication;
+
+/**
+ * What a measurement used of the resources that its commits wait for. It is the input of the {@link
+ * Bottleneck} rule. Immutable.
+ *
+ * @param cpus the measuring machine, and the follower that sets the pace if there is one
+ * @param disk the disk of the replica that sets the pace
+ * @param slowDiskHost its host, if that disk is much slower than another's; else null
+ * @param commitNs the time of a commit: the mean at saturation, and otherwise the median
+ */
+record ResourceUse(
+    Observation window,
+    List<CpuUse> cpus,
+    DiskUse disk,
+    String slowDiskHost,
+    NetworkUse network,
+    double commitNs) {
+
+  /** An open loop that achieves less than this share of its rate is saturated. */
+  private static final double KEPT_RATE = 0.95;
+
+  private static final double MIN_SPARE_CORES = 0.5;
+  private static final int MAX_ADVISED_SHARDS = 16;
+
+  static ResourceUse of(Observation window) {
+    ResourceUse local = local(window, commitNs(window));
+    return HostBottleneck.in(window)
+        .flatMap(hosts -> hosts.pace().map(pace -> local.waitingFor(pace, hosts)))
+        .orElse(local);
+  }
+
+  /** Returns the use of the measuring machine, by commits that take this long. */
+  static ResourceUse local(Observation window, double commitNs) {
+    return new ResourceUse(
+        window,
+        List.of(here(window)),
+        DiskUse.of(window),
+        null,
+        NetworkUse.emulated(window),
+        commitNs);
+  }
+
+  /** Returns the use by commits that wait for this host. */
+  ResourceUse waitingFor(HostUse host, HostBottleneck hosts) {
+    boolean far = !host.equals(hosts.leader());
+    int copies = Replication.of(window.point()).map(Replication::replicas).orElse(1);
+    double bytes = known(window.cost().bytesPerCommit()) * known(window.cost().commitsPerSecond());
+    List<Share> links =
+        Stream.of(
+                NetworkUse.link("The link to " + host.host(), host),
+                NetworkUse.link("The leader's link", hosts.leader()))
+            .flatMap(Optional::stream)
+            .filter(_ -> far)
+            .toList();
+    return new ResourceUse(
+        window,
+        far ? List.of(cpus.getFirst(), CpuUse.of(host)) : cpus,
+        far ? disk.on(host, bytes / copies) : disk,
+        hosts.hasSlowDisk(host) ? host.host() : null,
+        new NetworkUse(
+            links,
+            far ? hosts.roundTripNs(host) + network.roundTripNs() : 0,
+            hosts.isFar(host) ? host.host() : null),
+        commitNs);
+  }
+
+  private static CpuUse here(Observation window) {
+    double cores = Metric.CORES.of(window).orElse(0);
+    double thread = Metric.GENERATOR_CPU_NS.of(window).orElse(0) / window.durationNs();
+    List<HostUse> hosts = window.hosts() == null ? List.of() : window.hosts();
+    double used =
+        Math.max(
+            thread,
+            hosts.isEmpty()
+                ? cores - Metric.SPARE_CORES.of(window).orElse(cores)
+                : known(hosts.getFirst().usedCpus()));
+    // CPUs that other programs keep busy do not limit a log that hardly needs them.
+    double ofAll = Math.max(used, hosts.stream().mapToDouble(it -> known(it.usedCpus())).sum());
+    double busy = Math.min(Metric.BUSY_CORES.of(window).orElse(0), 2 * ofAll);
+    return new CpuUse(
+        hosts.isEmpty() ? null : hosts.getFirst().host(),
+        cores,
+        used,
+        busy,
+        thread,
+        Metric.THROTTLED_CORES.of(window).orElse(0));
+  }
+
+  private static boolean isSaturated(Observation window) {
+    return window.point().offeredPerSecond() == 0
+        || Metric.ACHIEVED_PER_SECOND.of(window).orElse(0)
+            < KEPT_RATE * Metric.OFFERED_PER_SECOND.of(window).orElse(0);
+  }
+
+  /** By Little's law. Reads take the writers' time too, so then only the median is known. */
+  private static double commitNs(Observation window) {
+    boolean allCommit = isSaturated(window) && Metric.GETS_PER_SECOND.of(window).isEmpty();
+    return allCommit || window.latency().p50Ns() == null
+        ? 1e9 * window.point().writers() / Math.max(1e-9, known(window.cost().commitsPerSecond()))
+        : Math.max(1, window.latency().p50Ns());
+  }
+
+  double usedCpus() {
+    return cpus.stream().mapToDouble(CpuUse::used).sum();
+  }
+
+  /** Returns the share of a commit's time in which it may have waited for the disk. */
+  double diskShare() {
+    if (window.point().guarantee() == Guarantee.POWER_LOSS) {
+      return Math.max(disk.busyShare(), disk.syncNs() / commitNs); // the disk idles at a light load
+    }
+    // A disk that works in the background holds commits up only while they stall, or nothing runs.
+    double stalled = 1 - Metric.P50_NS.of(window).orElse(commitNs) / commitNs;
+    double held = Math.min(Math.max(stalled, 1 - usedCpus()), 1 - cpus.getFirst().busiestThread());
+    return Math.clamp(held, 0, disk.busyShare());
+  }
+
+  String adviceOnCpus() {
+    return Replication.sharingMachine(window.point()) > 1
+        ? "Use more CPUs, or give each replica its own host with --ssh."
+        : "Use more CPUs.";
+  }
+
+  String adviceOnRoundTrip() {
+    return isSaturated(window)
+        ? "Move the replicas closer together, or keep more commits in flight."
+        : "Move the replicas closer together.";
+  }
+
+  /** Shards are offered as far as there are cores and writers for them. */
+  String adviceOnCore() {
+    Point point = window.point();
+    double spare = cpus.getFirst().spare();
+    int most =
+        Integer.highestOneBit(
+            Math.min(
+                point.writers() / 2,
+                point.shards() * (int) Math.clamp(1 + spare, 2, MAX_ADVISED_SHARDS)));
+    boolean canShard =
+        spare >= MIN_SPARE_CORES
+            && most > point.shards()
+            && Replication.of(point).isEmpty()
+            && (point.shards() > 1 || !window.ofThirdParty());
+    String steps = most > 4 * point.shards() ? most / 4 + "," + most : Integer.toString(most);
+    return canShard
+        ? "Use a faster core, or several logs: --shards %s,%s.".formatted(point.shards(), steps)
+        : "Use a faster core.";
+  }
+}

@@ -1,0 +1,65 @@
+package org.ackmark.results.summary;
+
+import java.util.Optional;
+import org.ackmark.results.Guarantee;
+import org.ackmark.results.Limit;
+import org.ackmark.results.Limit.Cause;
+import org.ackmark.results.Metric;
+import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
+import org.ackmark.results.Replication;
+import org.ackmark.results.Status;
+
+/** Says whether a result comes from putting several replicas on one machine. Pure. */
+public final class Sharing {
+
+  private Sharing() {}
+
+  /** Returns what the replicas share, such as {@code one disk}, if that is their limit. */
+  public static Optional<String> limiting(Point point, Limit limit) {
+    return limit == null || Replication.sharingMachine(point) == 1
+        ? Optional.empty()
+        : what(
+            limit.causes().contains(Cause.SHARED_DISK),
+            limit.cause() == Cause.PROCESSOR || limit.cause() == Cause.CPU_QUOTA);
+  }
+
+  /**
+   * Returns what the replicas share, if that may explain why a load test missed its rate or its
+   * latency limit. It can't if separate machines would surely miss too.
+   *
+   * @param limitNs the objective's lowest limit; {@link Long#MAX_VALUE} if there is none
+   */
+  public static Optional<String> mayExplainMiss(Observation load, long limitNs) {
+    int replicas = Replication.sharingMachine(load.point());
+    if (replicas == 1 || load.limit() == null || load.limit().cause() == Cause.LINK_BANDWIDTH) {
+      return Optional.empty();
+    }
+    DiskUse disk = DiskUse.of(load);
+    boolean synced = load.point().guarantee() == Guarantee.POWER_LOSS;
+    double leastNs =
+        NetworkUse.emulatedRoundTripNs(load.point()) + (synced ? disk.smallSyncNs() : 0);
+    boolean farTooSlow =
+        load.status() == Status.MISSED
+            && replicas * Metric.ACHIEVED_PER_SECOND.of(load).orElse(0)
+                < Metric.OFFERED_PER_SECOND.of(load).orElse(0);
+    // Without a free core for each, they queue for the CPUs long before those are used up.
+    boolean fewCores = Metric.SPARE_CORES.of(load).orElse(0) < replicas;
+    return leastNs > limitNs || farTooSlow
+        ? Optional.empty()
+        : limiting(load.point(), load.limit()).or(() -> what(disk.isShared(), fewCores));
+  }
+
+  /** Returns a clause that says why a miss is inconclusive, and what to do. */
+  public static String excuse(String shared) {
+    return "the replicas share %s, which may explain the miss; measure separate hosts with --ssh"
+        .formatted(shared);
+  }
+
+  private static Optional<String> what(boolean disk, boolean cpus) {
+    if (disk) {
+      return Optional.of(cpus ? "one disk and the CPUs" : "one disk");
+    }
+    return Optional.of("the CPUs").filter(_ -> cpus);
+  }
+}

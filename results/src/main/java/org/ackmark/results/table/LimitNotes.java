@@ -1,0 +1,53 @@
+package org.ackmark.results.table;
+
+import java.util.Comparator;
+import java.util.List;
+import org.ackmark.results.Limit;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.text.Document;
+import org.ackmark.results.text.Phrases;
+import org.ackmark.results.text.Tone;
+import org.ackmark.results.tradeoff.Tradeoff;
+
+/** Explains the limits in a table, with the advice that follows from each. Pure. */
+public final class LimitNotes {
+
+  static final String HEAD = "limit";
+
+  private LimitNotes() {}
+
+  /** Returns the legend of the column, with a line for each limit that a row has. */
+  public static Document document(List<Tradeoff> rows) {
+    List<Tradeoff> limited =
+        rows.stream().filter(row -> row.limit() != null && !row.loses().broken()).toList();
+    if (limited.isEmpty()) {
+      return new Document();
+    }
+    int width = limited.stream().mapToInt(row -> row.limit().cell().length()).max().orElseThrow();
+    Document text = new Document(2).faint(HEAD + ": what keeps a row from being faster.");
+    Groups.by(limited, row -> row.limit().cell())
+        .forEach((cell, own) -> text.define(Tone.FAINT, cell, width, meaning(own)));
+    return text;
+  }
+
+  /** The advice for the row with the most shards and writers holds for the others too. */
+  private static String meaning(List<Tradeoff> rows) {
+    Limit limit =
+        rows.stream()
+            .max(
+                Comparator.comparingInt((Tradeoff row) -> row.point().shards())
+                    .thenComparingInt(row -> row.point().writers()))
+            .orElseThrow()
+            .limit();
+    // The figures of one row's disk or CPU would be taken for those of all rows.
+    String why =
+        switch (limit.cause()) {
+          case SYNC_TIME, BANDWIDTH -> limit.host() == null ? "" : limit.evidence();
+          case SHARED_DISK -> "The replicas wait for each other's syncs.";
+          case ONE_CORE -> limit.also() == null ? "Not the disk, and CPUs are left." : "";
+          case PROCESSOR -> limit.host() == null ? "" : limit.evidence();
+          default -> limit.evidence();
+        };
+    return Phrases.joined(" ", why, limit.advice());
+  }
+}
