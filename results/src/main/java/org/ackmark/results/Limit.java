@@ -89,8 +89,8 @@ public record Limit(Cause cause, String evidence, String advice, String host, Ca
 
   /** Returns this limit together with one that matters about as much. */
   public Limit and(Limit second) {
-    return new Limit(
-        cause, evidence + " " + second.evidence, advice + " " + second.advice, host, second.cause);
+    String both = evidence.equals(second.evidence) ? evidence : evidence + " " + second.evidence;
+    return new Limit(cause, both, advice + " " + second.advice, host, second.cause);
   }
 
   /** Returns its one or two causes, the larger first. */

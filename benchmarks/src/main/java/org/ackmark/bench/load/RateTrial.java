@@ -122,7 +122,8 @@ public record RateTrial(Observation observation, boolean disturbed) {
   /** Returns what its replicas share, if it missed its rate or objective, and that may be why. */
   public Optional<String> missedBySharing(Optional<Slo> slo) {
     return Sharing.mayExplainMiss(observation, slo.map(Slo::lowestLimitNs).orElse(Long.MAX_VALUE))
-        .filter(_ -> outcome(slo.orElse(null)) == Outcome.NOT_MET);
+        .filter(_ ->
+            observation.status() == Status.MISSED || outcome(slo.orElse(null)) == Outcome.NOT_MET);
   }
 
   String inWords(Slo slo, boolean syncsDropped) {

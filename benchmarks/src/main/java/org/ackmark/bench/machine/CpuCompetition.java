@@ -79,7 +79,7 @@ public final class CpuCompetition {
    * How the CPUs were used since the start.
    *
    * @param percent see {@link CpuCompetition#percent}
-   * @param busyNs the time in which the allowed CPUs were not idle, whoever used them
+   * @param busyNs the mean time for which one of the allowed CPUs was not idle, whoever used it
    */
   public record Use(double percent, long busyNs) {}
 
@@ -106,7 +106,7 @@ public final class CpuCompetition {
     long busyTicks = now.allTicks - now.idleTicks - (before.allTicks - before.idleTicks);
     return new Use(
         100 * takenNs / Math.max(runningNs + takenNs, elapsedTicks * TICK_NS),
-        Math.max(0, busyTicks) * TICK_NS);
+        Math.max(0, busyTicks) * TICK_NS / now.cpus);
   }
 
   private Optional<Reading> read() {

@@ -206,7 +206,7 @@ final class Meter {
         .ifPresent(it ->
             readings
                 .put(Metric.CPU_COMPETITION_PERCENT, it.percent())
-                .put(Metric.BUSY_CORES, it.busyNs() / workedNs));
+                .put(Metric.BUSY_CORES, cores() * it.busyNs() / workedNs));
     if (ended.counted != null) {
       ended.counted.values().forEach(readings::put);
     }

@@ -63,10 +63,14 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
         settle);
   }
 
-  /** No machine excuses a setting that breaks its guarantee, or whose log fails. */
+  /** Sharing must explain most of the misses. It excuses no broken guarantee or failed log. */
   private static Optional<String> sharing(VerifiedSetting setting) {
     List<String> shared = setting.loads().stream().flatMap(it -> it.sharing().stream()).toList();
-    return shared.isEmpty()
+    long missed =
+        setting.loads().stream()
+            .filter(it -> !it.held() || setting.terms().anyMatch(it::misses))
+            .count();
+    return 2L * shared.size() <= missed
             || setting.brokenPromise() != null
             || setting.loads().stream().anyMatch(LoadTestResult::failed)
         ? Optional.empty()

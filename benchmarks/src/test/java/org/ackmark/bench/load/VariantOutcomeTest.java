@@ -22,6 +22,7 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
+import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.wal.Variant;
@@ -136,5 +137,18 @@ class VariantOutcomeTest {
     params.putAll(new Replication("log", 3, 2, 2, "SYNCED", placement).parameters());
     Observation replicated = alone.withPoint(alone.point().with(Parameters.of(params)));
     assertEquals(expected, outcome(OptionalLong.empty(), new RateTrial(replicated, false)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void shouldExcuseAMissedRateOnASharedDiskAlsoIfItWasDisturbed(boolean disturbed) {
+    Observation alone = trial(800, 900, Cause.SHARED_DISK).observation();
+    Parameters shared =
+        Parameters.of(new Replication("log", 3, 2, 2, "SYNCED", "loopback").parameters());
+    Observation missed =
+        alone.with().point(alone.point().with(shared)).status(Status.MISSED).reason("slow").build();
+    assertEquals(
+        Optional.of("one disk"),
+        new RateTrial(missed, disturbed).missedBySharing(Optional.empty()));
   }
 }

@@ -41,6 +41,9 @@ public record DiskUse(
   /** Syncs that take so much longer than alone would gain as much from a disk of their own. */
   private static final double MIN_SHARED_SLOWDOWN = 1.3;
 
+  /** Without times to compare, replicas count as slowing each other on a disk that is so busy. */
+  private static final double MIN_SHARED_BUSY = 0.5;
+
   /** Returns the use of the measuring machine's disk. */
   public static DiskUse of(Observation window) {
     Cost cost = window.cost();
@@ -68,11 +71,10 @@ public record DiskUse(
     double syncs =
         rate * Metric.DEVICE_SYNCS_PER_COMMIT.of(window).orElse(known(cost.syncsPerCommit()));
     double busy = Math.min(1, device > 0 ? device : syncs * smallNs / 1e9);
-    double perSync = Math.max(1, syncs / here);
     return new DiskUse(
         busy,
-        busy * 1e9 / perSync,
-        known(cost.deviceBytesPerCommit()) / here * rate / perSync,
+        syncs == 0 ? 0 : busy * 1e9 * here / syncs,
+        syncs == 0 ? 0 : known(cost.deviceBytesPerCommit()) * rate / syncs,
         smallNs,
         bandwidth,
         here);
@@ -88,7 +90,9 @@ public record DiskUse(
 
   /** Returns whether the other replicas on this disk slowed its syncs. */
   public boolean isShared() {
-    return replicas > 1 && syncNs >= MIN_SHARED_SLOWDOWN * aloneNs();
+    boolean compared = syncNs > 0 && smallSyncNs > 0;
+    return replicas > 1
+        && (compared ? syncNs >= MIN_SHARED_SLOWDOWN * aloneNs() : busyShare >= MIN_SHARED_BUSY);
   }
 
   private double aloneNs() {
@@ -114,43 +118,38 @@ public record DiskUse(
 
   /** Divides the time for which commits wait for this disk among its causes. */
   List<Share> shares(double waitShare, String host) {
-    String time = Quantities.time(syncNs);
+    String evidence = evidence(host);
     if (isShared()) {
-      String alone = smallSyncNs == 0 ? "" : ", and about " + Quantities.time(aloneNs()) + " alone";
-      return List.of(
-          new Share(
-              waitShare,
-              new Limit(
-                  Cause.SHARED_DISK,
-                  "A sync took %s with %s replicas on one disk%s.".formatted(time, replicas, alone),
-                  "Give each replica its own disk, or its own host with --ssh.")));
+      String advice = "Give each replica its own disk, or its own host with --ssh.";
+      return List.of(new Share(waitShare, new Limit(Cause.SHARED_DISK, evidence, advice)));
     }
-    // A disk that is unlike the probed one may have large syncs because they are slow, or vice
-    // versa.
-    double part = host != null && bytesPerSync >= LARGE_SYNC_BYTES ? 0.5 : bandwidthPart();
-    String where = host == null ? "" : " on " + host;
+    // A disk that is unlike the probed one may have large syncs because they are slow, or the
+    // reverse. Both are named then, and if the syncs were not counted.
+    boolean open = syncNs == 0 || (host != null && bytesPerSync >= LARGE_SYNC_BYTES);
+    double part = open ? 0.5 : bandwidthPart();
+    String syncs = "Use a disk that syncs faster, or more commits per sync.";
+    String bytes = "Use a disk with more bandwidth, or smaller records.";
     return List.of(
-        new Share(
-            waitShare * (1 - part),
-            new Limit(
-                Cause.SYNC_TIME,
-                "A sync took %s%s, and the disk was in use for %s of the time."
-                    .formatted(time, where, Share.percent(busyShare)),
-                "Use a disk that syncs faster, or more commits per sync.",
-                host)),
-        new Share(
-            waitShare * part,
-            new Limit(
-                Cause.BANDWIDTH,
-                "Syncing %s took %s%s%s."
-                    .formatted(
-                        Quantities.size(Math.round(Math.max(PAGE_BYTES, bytesPerSync))),
-                        time,
-                        where,
-                        smallSyncNs == 0 || host != null
-                            ? ""
-                            : ", and a small write " + Quantities.time(smallSyncNs)),
-                "Use a disk with more bandwidth, or smaller records.",
-                host)));
+        new Share(waitShare * (1 - part), new Limit(Cause.SYNC_TIME, evidence, syncs, host)),
+        new Share(waitShare * part, new Limit(Cause.BANDWIDTH, evidence, bytes, host)));
+  }
+
+  private String evidence(String host) {
+    String busy = "The disk was in use for %s of the time.".formatted(Share.percent(busyShare));
+    if (syncNs == 0) {
+      return busy;
+    }
+    String size =
+        bytesPerSync > 2 * PAGE_BYTES ? " of " + Quantities.size(Math.round(bytesPerSync)) : "";
+    String probed = "";
+    if (smallSyncNs > 0 && isShared()) {
+      probed =
+          " with %s replicas on one disk, and about %s alone"
+              .formatted(replicas, Quantities.time(aloneNs()));
+    } else if (smallSyncNs > 0 && host == null && !size.isEmpty()) {
+      probed = ", and a small one " + Quantities.time(smallSyncNs);
+    }
+    return "A sync%s took %s%s%s. %s"
+        .formatted(size, Quantities.time(syncNs), host == null ? "" : " on " + host, probed, busy);
   }
 }

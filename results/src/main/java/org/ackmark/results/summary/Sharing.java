@@ -1,6 +1,7 @@
 package org.ackmark.results.summary;
 
 import java.util.Optional;
+import java.util.Set;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
@@ -12,6 +13,9 @@ import org.ackmark.results.Status;
 
 /** Says whether a result comes from putting several replicas on one machine. Pure. */
 public final class Sharing {
+
+  private static final Set<Cause> NOT_OF_SHARING =
+      Set.of(Cause.LINK_BANDWIDTH, Cause.OTHER_WRITERS);
 
   private Sharing() {}
 
@@ -32,7 +36,7 @@ public final class Sharing {
    */
   public static Optional<String> mayExplainMiss(Observation load, long limitNs) {
     int replicas = Replication.sharingMachine(load.point());
-    if (replicas == 1 || load.limit() == null || load.limit().cause() == Cause.LINK_BANDWIDTH) {
+    if (replicas == 1 || load.limit() == null || NOT_OF_SHARING.contains(load.limit().cause())) {
       return Optional.empty();
     }
     DiskUse disk = DiskUse.of(load);
@@ -44,7 +48,9 @@ public final class Sharing {
             && replicas * Metric.ACHIEVED_PER_SECOND.of(load).orElse(0)
                 < Metric.OFFERED_PER_SECOND.of(load).orElse(0);
     // Without a free core for each, they queue for the CPUs long before those are used up.
-    boolean fewCores = Metric.SPARE_CORES.of(load).orElse(0) < replicas;
+    double cores = Metric.CORES.of(load).orElse(Double.MAX_VALUE);
+    boolean fewCores =
+        Metric.SPARE_CORES.of(load).orElse(cores - Metric.BUSY_CORES.of(load).orElse(0)) < replicas;
     return leastNs > limitNs || farTooSlow
         ? Optional.empty()
         : limiting(load.point(), load.limit()).or(() -> what(disk.isShared(), fewCores));

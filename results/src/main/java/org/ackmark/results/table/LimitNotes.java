@@ -25,8 +25,10 @@ public final class LimitNotes {
     }
     int width = limited.stream().mapToInt(row -> row.limit().cell().length()).max().orElseThrow();
     Document text = new Document(2).faint(HEAD + ": what keeps a row from being faster.");
-    Groups.by(limited, row -> row.limit().cell())
-        .forEach((cell, own) -> text.define(Tone.FAINT, cell, width, meaning(own)));
+    Groups.by(limited, row -> row.limit().cell() + " " + row.limit().host())
+        .values()
+        .forEach(
+            own -> text.define(Tone.FAINT, own.getFirst().limit().cell(), width, meaning(own)));
     return text;
   }
 

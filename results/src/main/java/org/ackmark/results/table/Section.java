@@ -56,7 +56,7 @@ final class Section {
         int names = columns.details(List.of()).heads().size();
         text.apart(arranged(columns.details(lacking(shown))).continued(names));
       }
-      addHosts(text);
+      addHosts(text, shown.heads().contains(LimitNotes.HEAD));
     }
     List<Summary> summaries =
         all.stream()
@@ -151,7 +151,7 @@ final class Section {
   }
 
   /** A brief table of a store leaves the hosts to the report, unless one of them has a problem. */
-  private void addHosts(Document text) {
+  private void addHosts(Document text, boolean inLegend) {
     boolean folded = brief && rows.stream().anyMatch(row -> row.lone() != null);
     HostTable.mostDemandingFirst(rows.stream().map(Tradeoff::summary).toList()).stream()
         .filter(row -> !folded || HostUse.problems(row.hosts()).isPresent())
@@ -159,7 +159,7 @@ final class Section {
         .forEach(row -> {
           String what = TableNotes.name(row) + ", " + row.point().loadWords();
           text.add(HostTable.document(what, row.hosts()));
-          boolean inLegend = rows.stream().anyMatch(it -> it.limit() != null);
+
           if (!inLegend && row.limit() != null && row.limit().host() != null) {
             text.add(new Document(4).paragraph("Bottleneck: " + row.limit().details()));
           }

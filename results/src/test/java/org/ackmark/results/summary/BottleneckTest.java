@@ -220,4 +220,13 @@ class BottleneckTest {
   private Optional<String> excuse(double limitNs) {
     return Sharing.mayExplainMiss(window.stored(), Math.round(limitNs));
   }
+
+  @Test
+  void shouldNotInventASyncForALogWhoseSyncsAreNotCounted() {
+    window.syncNs = 0;
+    window.more.put(Metric.DEVICE_BUSY_SHARE, 0.05);
+    assertNames(Cause.UNKNOWN);
+    onThreeReplicas();
+    assertEquals(Optional.empty(), excuse(12 * MS));
+  }
 }

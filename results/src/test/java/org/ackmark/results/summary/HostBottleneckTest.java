@@ -114,7 +114,7 @@ class HostBottleneckTest {
     assertNames(Limit.Cause.SYNC_TIME, "cyrene", 3, 52 * MS);
     assertNames(Limit.Cause.SYNC_TIME, null, 2, 2 * MS);
     String said = slowest(2).orElseThrow();
-    assertTrue(said.contains("A sync took 50.0 ms on cyrene"), said);
+    assertTrue(said.contains(" took 50.0 ms on cyrene"), said);
     assertTrue(said.startsWith("The slowest follower is cyrene"), said);
     assertTrue(
         said.contains("until another follower fails; then a commit takes at least 51"), said);

@@ -95,4 +95,11 @@ class LimitColumnTest {
   private static HostUse narrow(HostUse host) {
     return host.withLinkCapacityBytesPerSecond(11.9e6);
   }
+
+  @Test
+  void shouldNotHideASlowHostBehindARowWithTheSameLimit() {
+    Limit slow = new Limit(Cause.SYNC_TIME, "A sync took 50 ms on cyrene.", "Advice.", "cyrene");
+    assertTrue(
+        text(it -> Replication.of(it.point()).isPresent() ? slow : SYNCS).contains("on cyrene"));
+  }
 }

@@ -28,7 +28,7 @@ record BottleneckAnalysis(MachineUse machine, LogUse log) {
   private static final double MIN_LOST_CORES = 0.2;
 
   private static final Set<Cause> MAY_BE_THROTTLED =
-      EnumSet.of(Cause.SYNC_TIME, Cause.BANDWIDTH, Cause.UNKNOWN);
+      EnumSet.of(Cause.SYNC_TIME, Cause.BANDWIDTH, Cause.SHARED_DISK, Cause.UNKNOWN);
   private static final Set<Cause> PAUSED = EnumSet.of(Cause.PAUSED_MACHINE, Cause.CPU_QUOTA);
 
   private DeviceBottleneck device() {

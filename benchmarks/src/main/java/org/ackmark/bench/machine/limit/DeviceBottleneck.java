@@ -46,7 +46,7 @@ record DeviceBottleneck(DeviceUse device, LogUse log) {
   /** Returns the throttle or the neighbour that holds the disk back, if there is one. */
   Optional<Limit> outside() {
     return log.disk().isShared()
-        ? Optional.empty()
+        ? otherWriters()
         : declaredCap().or(this::otherWriters).or(this::hiddenCap);
   }
 
