@@ -45,13 +45,8 @@ final class Section {
     Document text = new Document().heading(heading());
     if (!rows.isEmpty()) {
       Columns<Tradeoff> main = narrowed(arranged(columns.main()), room);
-      List<String> dropped =
-          new ArrayList<>(
-              main.leastNeeded(layout.leastNeeded().toArray(String[]::new)).beyond(room));
-      Columns<Tradeoff> shown = main.without(dropped);
-      // The dropped metrics follow with --verbose.
-      columns.metrics().forEach(metric -> dropped.remove(metric.name()));
-      text.add(explained(shown)).add(Footnotes.noRoom(dropped));
+      Columns<Tradeoff> shown = main.without(beyond(main, room));
+      text.add(explained(shown)).add(Footnotes.noRoom(lost(main, room)));
       if (!brief && !lacking(shown).isEmpty()) {
         int names = columns.details(List.of()).heads().size();
         text.apart(arranged(columns.details(lacking(shown))).continued(names));
@@ -68,11 +63,22 @@ final class Section {
     return text.apart(brief ? TableNotes.brief(summaries) : TableNotes.full(summaries));
   }
 
-  /** Makes room without losing anything, before any column is dropped. */
+  /** Makes room for the columns that would otherwise be lost, by saying the same in less width. */
   private Columns<Tradeoff> narrowed(Columns<Tradeoff> table, Room room) {
     Columns<Tradeoff> fewer =
         room.fits(table) || !losesNothingInCrash() ? table : table.without(List.of(CRASH));
-    return room.fits(fewer) ? fewer : layout.narrowed(fewer);
+    return lost(fewer, room).isEmpty() ? fewer : layout.narrowed(fewer);
+  }
+
+  private List<String> beyond(Columns<Tradeoff> table, Room room) {
+    return table.leastNeeded(layout.leastNeeded().toArray(String[]::new)).beyond(room);
+  }
+
+  /** Returns the columns without room, except the metrics, which follow with --verbose. */
+  private List<String> lost(Columns<Tradeoff> table, Room room) {
+    List<String> dropped = new ArrayList<>(beyond(table, room));
+    columns.metrics().forEach(metric -> dropped.remove(metric.name()));
+    return dropped;
   }
 
   private boolean losesNothingInCrash() {
