@@ -16,7 +16,7 @@ body { font-family: Inter, system-ui, sans-serif; }
 header { padding: 14px 12px 1px; }
 .run h1 { font-size: 20px; margin-bottom: 14px; }
 .opening { margin-bottom: 12px; }
-.brand, .subtitle, details, main, footer { display: none; }
+.brand, details, main, footer { display: none; }
 </style>
 <script>document.title = "height " + document.querySelector("header").offsetHeight;</script>
 HTML

@@ -20,7 +20,7 @@ public record Limit(Cause cause, String evidence, String advice, String host, Ca
   /** The bottlenecks that can be distinguished. */
   public enum Cause implements Labelled {
     SYNC_TIME("the device's sync time", "disk syncs", "syncs"),
-    BANDWIDTH("the device's bandwidth", "disk bandwidth", "bandwidth"),
+    BANDWIDTH("the device's bandwidth", "disk bandwidth", "bytes"),
     /** The replicas on one machine wait for each other's writes and syncs. Since 1.10. */
     SHARED_DISK("the disk that the replicas share", "shared disk", "disk"),
     OPERATION_CAP("the device's IOPS limit", "disk IOPS"),
@@ -29,7 +29,7 @@ public record Limit(Cause cause, String evidence, String advice, String host, Ca
     /** The speed of a core, while others are idle. Since 1.10. */
     ONE_CORE("one core", "one core", "core"),
     /** The number of CPUs. Before 1.10 it also stood for {@link #ONE_CORE}. */
-    PROCESSOR("the CPU", "all CPUs"),
+    PROCESSOR("the CPU", "all CPUs", "CPUs"),
     CPU_QUOTA("a CPU quota", "CPU quota"),
     PAUSED_MACHINE("a paused machine", "pauses"),
     JVM_PAUSE("JVM pauses", "GC pauses"),

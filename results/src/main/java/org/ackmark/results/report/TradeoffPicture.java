@@ -83,7 +83,10 @@ final class TradeoffPicture {
     for (int i = 0; i < footnotes.size(); i++) {
       caption.add(Element.of("div").add(letter(i)).text(" " + footnotes.get(i)));
     }
-    caption.add(HtmlText.of(LimitNotes.document(table.rows())));
+    if (hasLimits()) {
+      Element advice = Element.of("div").add(HtmlText.of(LimitNotes.document(table.rows())));
+      caption.add(Html.folded("What helps against each limit", advice));
+    }
     return Element.of("figure", "tradeoffs").add(grid).add(caption);
   }
 

@@ -1,9 +1,7 @@
 package org.ackmark.results.summary;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
@@ -24,6 +22,9 @@ public final class Bottleneck {
   /** The second part is named too if it is at least this share of the first. */
   private static final double ABOUT_EQUAL = 0.75;
 
+  /** Halving a part of this size makes a log 1.3 times as fast. */
+  private static final double ENOUGH_ALONE = 0.46;
+
   /** If no part is this large, the time went to something that is not measured. */
   private static final double MIN_PART = 0.25;
 
@@ -39,7 +40,7 @@ public final class Bottleneck {
         .flatMap(it -> it.quota().stream())
         .findFirst()
         .or(() -> capacities(use).filter(it -> it.value() >= USED_UP).map(Share::limit).findFirst())
-        .orElseGet(() -> largest(parts(use)));
+        .orElseGet(() -> largestPart(use));
   }
 
   /** A thread that nearly always runs gains nothing from more CPUs, so it comes before them. */
@@ -51,23 +52,16 @@ public final class Bottleneck {
         .flatMap(some -> some);
   }
 
-  private static List<Share> parts(ResourceUse use) {
+  private static Limit largestPart(ResourceUse use) {
     Share trip = use.network().roundTrip(use.commitNs(), use.adviceOnRoundTrip());
     // While a group crosses the network, the disk may be busy with another, at no cost.
-    double disk = Math.min(use.diskShare(), 1 - trip.value());
+    double waited = Math.min(use.diskShare(), 1 - trip.value());
+    List<Share> ofDisk = use.disk().causes(waited, use.slowDiskHost());
+    Share disk = new Share(waited, ofDisk.getFirst().limit());
     // A log that sleeps leaves time over, too, but uses no CPU for it.
-    double cpu = Math.min(use.usedCpus(), 1 - trip.value() - disk);
-    String evidence =
-        "Work on the CPU took %s of a commit's time, and CPUs were left."
-            .formatted(Share.percent(cpu));
-    List<Share> parts = new ArrayList<>(use.disk().shares(disk, use.slowDiskHost()));
-    parts.add(trip);
-    parts.add(new Share(cpu, new Limit(Cause.ONE_CORE, evidence, use.adviceOnCore())));
-    return parts;
-  }
-
-  private static Limit largest(List<Share> parts) {
-    parts.sort(Comparator.comparingDouble(Share::value).reversed());
+    Share cpu = use.cpuPart(Math.min(use.usedCpus(), 1 - trip.value() - waited));
+    List<Share> parts =
+        Stream.of(disk, trip, cpu).sorted(Comparator.comparingDouble(it -> -it.value())).toList();
     Share first = parts.getFirst();
     if (first.value() < MIN_PART) {
       return new Limit(
@@ -75,9 +69,18 @@ public final class Bottleneck {
           "Commits mostly waited for something other than disk, CPU or network, such as a timer.",
           null);
     }
-    return Optional.of(parts.get(1))
-        .filter(second -> second.value() >= ABOUT_EQUAL * first.value())
-        .map(second -> first.limit().and(second.limit()))
-        .orElse(first.limit());
+    if (areAboutEqual(parts)) {
+      return first.limit().and(parts.get(1).limit());
+    }
+    boolean bothOfDisk =
+        first.equals(disk)
+            && ofDisk.size() > 1
+            && ofDisk.getLast().value() >= MIN_PART * waited
+            && (areAboutEqual(ofDisk) || ofDisk.getFirst().value() < ENOUGH_ALONE);
+    return bothOfDisk ? first.limit().and(ofDisk.getLast().limit()) : first.limit();
+  }
+
+  private static boolean areAboutEqual(List<Share> largestFirst) {
+    return largestFirst.get(1).value() >= ABOUT_EQUAL * largestFirst.getFirst().value();
   }
 }

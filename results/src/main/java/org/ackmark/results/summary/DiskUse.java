@@ -2,7 +2,6 @@ package org.ackmark.results.summary;
 
 import static org.ackmark.results.summary.HostBottleneck.known;
 
-import java.util.Comparator;
 import java.util.List;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
@@ -37,6 +36,9 @@ public record DiskUse(
 
   /** If a sync of so many bytes takes longer than the probe predicts, its bytes are the reason. */
   public static final long LARGE_SYNC_BYTES = 128 << 10;
+
+  /** The bandwidth is probed once, and may be off by this factor later. */
+  private static final double PROBE_TOLERANCE = 2;
 
   /** Syncs that take so much longer than alone would gain as much from a disk of their own. */
   private static final double MIN_SHARED_SLOWDOWN = 1.3;
@@ -105,19 +107,21 @@ public record DiskUse(
 
   /** Returns the part of a sync's time that depends on its bytes. */
   private double bandwidthPart() {
-    double fixedNs = Math.max(0, smallSyncNs - transferNs(PAGE_BYTES));
-    double bytesNs = transferNs(Math.max(PAGE_BYTES, bytesPerSync));
-    double wholeNs = Math.max(1, Math.max(syncNs, fixedNs + bytesNs));
-    return bytesPerSync >= LARGE_SYNC_BYTES ? 1 - fixedNs / wholeNs : bytesNs / wholeNs;
+    double furtherNs = Math.max(0, syncNs - smallSyncNs);
+    if (bytesPerSync < LARGE_SYNC_BYTES) { // the time may also have gone to a queue or a throttle
+      furtherNs =
+          Math.min(furtherNs, PROBE_TOLERANCE * transferNs(Math.max(0, bytesPerSync - PAGE_BYTES)));
+    }
+    return Math.min(1, (transferNs(PAGE_BYTES) + furtherNs) / syncNs);
   }
 
   /** Returns the limit of a log that is known to wait for this disk. */
   public Limit limit() {
-    return shares(1, null).stream().max(Comparator.comparingDouble(Share::value)).get().limit();
+    return causes(1, null).getFirst().limit();
   }
 
-  /** Divides the time for which commits wait for this disk among its causes. */
-  List<Share> shares(double waitShare, String host) {
+  /** Divides the time for which commits wait for this disk among its causes, the larger first. */
+  List<Share> causes(double waitShare, String host) {
     String evidence = evidence(host);
     if (isShared()) {
       String advice = "Give each replica its own disk, or its own host with --ssh.";
@@ -129,9 +133,11 @@ public record DiskUse(
     double part = open ? 0.5 : bandwidthPart();
     String syncs = "Use a disk that syncs faster, or more commits per sync.";
     String bytes = "Use a disk with more bandwidth, or smaller records.";
-    return List.of(
-        new Share(waitShare * (1 - part), new Limit(Cause.SYNC_TIME, evidence, syncs, host)),
-        new Share(waitShare * part, new Limit(Cause.BANDWIDTH, evidence, bytes, host)));
+    List<Share> both =
+        List.of(
+            new Share(waitShare * (1 - part), new Limit(Cause.SYNC_TIME, evidence, syncs, host)),
+            new Share(waitShare * part, new Limit(Cause.BANDWIDTH, evidence, bytes, host)));
+    return part > 0.5 ? both.reversed() : both;
   }
 
   private String evidence(String host) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.HostUse;
+import org.ackmark.results.Limit;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
@@ -126,6 +127,16 @@ record ResourceUse(
     double stalled = 1 - Metric.P50_NS.of(window).orElse(commitNs) / commitNs;
     double held = Math.min(Math.max(stalled, 1 - usedCpus()), 1 - cpus.getFirst().busiestThread());
     return Math.clamp(held, 0, disk.busyShare());
+  }
+
+  /** Returns work on the CPU as a part of a commit. Work in parallel needs a free core to go on. */
+  Share cpuPart(double share) {
+    CpuUse here = cpus.getFirst();
+    if (here.used() > 1 && here.allowed() - Math.max(here.used(), here.busy()) < 1) {
+      return new Share(share, here.all(adviceOnCpus()).limit());
+    }
+    String evidence = "Work on the CPU took %s of a commit's time.".formatted(Share.percent(share));
+    return new Share(share, new Limit(Limit.Cause.ONE_CORE, evidence, adviceOnCore()));
   }
 
   String adviceOnCpus() {

@@ -25,7 +25,7 @@ public final class Sharing {
         ? Optional.empty()
         : what(
             limit.causes().contains(Cause.SHARED_DISK),
-            limit.cause() == Cause.PROCESSOR || limit.cause() == Cause.CPU_QUOTA);
+            limit.causes().contains(Cause.PROCESSOR) || limit.cause() == Cause.CPU_QUOTA);
   }
 
   /**

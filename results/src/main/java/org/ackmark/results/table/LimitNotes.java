@@ -46,10 +46,13 @@ public final class LimitNotes {
         switch (limit.cause()) {
           case SYNC_TIME, BANDWIDTH -> limit.host() == null ? "" : limit.evidence();
           case SHARED_DISK -> "The replicas wait for each other's syncs.";
-          case ONE_CORE -> limit.also() == null ? "Not the disk, and CPUs are left." : "";
+          case ONE_CORE -> limit.also() == null ? "Not the disk, nor the number of CPUs." : "";
           case PROCESSOR -> limit.host() == null ? "" : limit.evidence();
           default -> limit.evidence();
         };
-    return Phrases.joined(" ", why, limit.advice());
+    boolean wholeDisk =
+        limit.causes().containsAll(List.of(Limit.Cause.SYNC_TIME, Limit.Cause.BANDWIDTH));
+    return Phrases.joined(
+        " ", why, wholeDisk ? "Use a disk with faster syncs and more bandwidth." : limit.advice());
   }
 }

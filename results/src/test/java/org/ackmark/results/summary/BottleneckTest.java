@@ -35,7 +35,7 @@ class BottleneckTest {
     assertNames(Cause.BANDWIDTH);
     window.smallSyncNs = 2.6 * MS;
     window.diskBytesPerSecond = 25e6;
-    assertEquals("syncs+bandwidth", window.limit().cell());
+    assertEquals("syncs+bytes", window.limit().cell());
   }
 
   @Test
@@ -93,6 +93,11 @@ class BottleneckTest {
     window.usedCpus = 1.4;
     window.busyCores = 1.7;
     window.thread = 0.5;
+    assertNames(Cause.PROCESSOR);
+    window.usedCpus = 1.3;
+    window.busyCores = 1.4;
+    window.syncShare = 0.1;
+    window.syncNs = 0.5 * MS;
     assertNames(Cause.PROCESSOR);
     window.thread = 0.9;
     assertNames(Cause.ONE_CORE);
@@ -228,5 +233,20 @@ class BottleneckTest {
     assertNames(Cause.UNKNOWN);
     onThreeReplicas();
     assertEquals(Optional.empty(), excuse(12 * MS));
+  }
+
+  @Test
+  void shouldNameBothSidesOfADiskIfNeitherIsEnoughAlone() {
+    window.rate = 230_000;
+    window.usedCpus = 0.5;
+    window.syncShare = 0.68;
+    window.syncNs = 188_000;
+    window.smallSyncNs = 115_000;
+    for (double probed : List.of(0.7e9, 1.6e9)) {
+      window.diskBytesPerSecond = probed;
+      assertNames(Cause.SYNC_TIME, Cause.BANDWIDTH);
+    }
+    window.smallSyncNs = 170_000;
+    assertNames(Cause.SYNC_TIME);
   }
 }
