@@ -62,11 +62,6 @@ public record Limit(Cause cause, String evidence, String advice, String host, Ca
       return words;
     }
 
-    /** Returns its name in a table. */
-    public String cell() {
-      return cell;
-    }
-
     public boolean isCpu() {
       return this == ONE_CORE || this == PROCESSOR || this == CPU_QUOTA;
     }

@@ -56,11 +56,10 @@ final class WatchedDisk extends ForwardingDisk {
    * The sum of the calls since {@link #begin}.
    *
    * @param syncs syncs, and writes that are durable when they return
-   * @param totalNs time in all writes and syncs
    * @param medianSyncNs null if there were too few syncs
    * @param maxNs the longest write or sync
    */
-  record Calls(long syncs, long totalNs, Long medianSyncNs, long maxNs) {}
+  record Calls(long syncs, Long medianSyncNs, long maxNs) {}
 
   /** Returns the time in all syncs since {@link #begin}. */
   long syncsNs() {
@@ -77,7 +76,6 @@ final class WatchedDisk extends ForwardingDisk {
     OptionalLong medianNs = syncs.medianNs();
     return new Calls(
         syncs.count(),
-        writes.totalNs() + syncs.totalNs(),
         medianNs.isPresent() ? medianNs.getAsLong() : null,
         Math.max(writes.maxNs(), syncs.maxNs()));
   }
@@ -170,7 +168,7 @@ final class WatchedDisk extends ForwardingDisk {
     /** Adds all but the longest calls to a sum that no other thread uses. */
     synchronized void addTo(CallTimes sum) {
       sum.all.add(all);
-      sum.totalNs += totalNs;
+
       sum.maxNs = Math.max(sum.maxNs, maxNs);
     }
 

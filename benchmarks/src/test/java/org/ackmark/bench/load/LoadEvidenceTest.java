@@ -22,7 +22,7 @@ class LoadEvidenceTest {
     LoadEvidence evidence =
         new LoadEvidence(
             new MachineUse(1_000_000_000, Map.of(), 0, null, null, 2, null, null),
-            new WatchedDisk.Calls(100, 900_000_000, p50Ns, p50Ns),
+            new WatchedDisk.Calls(100, p50Ns, p50Ns),
             Map.of(
                 Slo.Statistic.P50, Samples.slow(p50Ns, Map.of("DEVICE", 500L)),
                 Slo.Statistic.P99, Samples.slow(p99Ns, Map.of("QUEUE", 10L)),

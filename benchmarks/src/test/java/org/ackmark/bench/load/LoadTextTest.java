@@ -59,7 +59,7 @@ class LoadTextTest {
     Map<String, Long> waits = Map.of("PAUSED_MACHINE", 93L, "DEVICE", 7L);
     return new LoadEvidence(
         Samples.stalled(5_000_000_000L, 5, 70_000_000, 14_000_000, 0.5),
-        new WatchedDisk.Calls(500, 4_000_000_000L, 8_000_000L, 20_000_000),
+        new WatchedDisk.Calls(500, 8_000_000L, 20_000_000),
         response.p99Ns() == null
             ? Map.of()
             : Map.of(Slo.Statistic.P99, Samples.slow(response.p99Ns(), waits)));
@@ -234,7 +234,7 @@ class LoadTextTest {
     LoadEvidence queued =
         new LoadEvidence(
             Samples.stalled(5_000_000_000L, 0, 0, 0, 0.5),
-            new WatchedDisk.Calls(500, 1_000_000L, 2_000L, 3_000),
+            new WatchedDisk.Calls(500, 2_000L, 3_000),
             Map.of(Slo.Statistic.P99, Samples.slow(3_000_000, Map.of("QUEUE", 100L))));
     LogUse log =
         new LogUse(new DiskUse(0.1, 1e6, 10, 2_000, 0, 1), 100, 1000, 2_000L, 3_000L, false, true);

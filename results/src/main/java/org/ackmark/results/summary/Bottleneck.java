@@ -59,7 +59,7 @@ public final class Bottleneck {
     List<Share> ofDisk = use.disk().causes(waited, use.slowDiskHost());
     Share disk = new Share(waited, ofDisk.getFirst().limit());
     // A log that sleeps leaves time over, too, but uses no CPU for it.
-    Share cpu = use.cpuPart(Math.min(use.usedCpus(), 1 - trip.value() - waited));
+    Share cpu = use.cpuPart(Math.min(use.cpuShare(), 1 - trip.value() - waited));
     List<Share> parts =
         Stream.of(disk, trip, cpu).sorted(Comparator.comparingDouble(it -> -it.value())).toList();
     Share first = parts.getFirst();

@@ -114,14 +114,24 @@ record ResourceUse(
         : Math.max(1, window.latency().p50Ns());
   }
 
-  double usedCpus() {
+  /** Returns the most of a commit's time that can be work on a CPU; 0 below saturation. */
+  double cpuShare() {
+    // The CPU time that a given rate takes says nothing about why each commit waits.
+    return isSaturated(window) ? usedCpus() : 0;
+  }
+
+  private double usedCpus() {
     return cpus.stream().mapToDouble(CpuUse::used).sum();
   }
 
   /** Returns the share of a commit's time in which it may have waited for the disk. */
   double diskShare() {
     if (window.point().guarantee() == Guarantee.POWER_LOSS) {
-      return Math.max(disk.busyShare(), disk.syncNs() / commitNs); // the disk idles at a light load
+      // At a given rate, a commit waits for its own sync, and for the one in progress if there is
+      // any.
+      return isSaturated(window)
+          ? Math.max(disk.busyShare(), disk.syncNs() / commitNs)
+          : (1 + disk.busyShare()) * disk.syncNs() / commitNs;
     }
     // A disk that works in the background holds commits up only while they stall, or nothing runs.
     double stalled = 1 - Metric.P50_NS.of(window).orElse(commitNs) / commitNs;

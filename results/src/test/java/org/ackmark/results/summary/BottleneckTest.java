@@ -249,4 +249,17 @@ class BottleneckTest {
     window.smallSyncNs = 170_000;
     assertNames(Cause.SYNC_TIME);
   }
+
+  @Test
+  void shouldNotBlameACoreForTheGroupDelayOfALoadThatKeepsItsRate() {
+    onThreeReplicas();
+    window.usedCpus = 0.6;
+    window.syncShare = 0.15;
+    window.syncNs = 0.3 * MS;
+    assertNames(Cause.ONE_CORE);
+    window.params.put("ratePerSecond", 12_000L);
+    window.more.put(Metric.OFFERED_PER_SECOND, 12_000.0);
+    window.more.put(Metric.ACHIEVED_PER_SECOND, 12_000.0);
+    assertNames(Cause.UNKNOWN);
+  }
 }

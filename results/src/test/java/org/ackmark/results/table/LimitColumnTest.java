@@ -47,7 +47,7 @@ class LimitColumnTest {
       assertTrue(text.lines().allMatch(line -> line.length() <= 80), text);
       assertFalse(text.contains("No room"), text);
       assertEquals(
-          12, text.lines().filter(it -> it.matches(".*× +" + cause.cell() + " .*")).count(), text);
+          12, text.lines().filter(it -> it.matches(".*× +" + limit.cell() + " .*")).count(), text);
       assertTrue(text.contains("2 of 3") && text.contains("puts lost in"), text);
       assertTrue(text.contains("process") && text.contains("crash"), text);
     }
