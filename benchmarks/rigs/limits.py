@@ -6,7 +6,7 @@ it names makes it at least 1.3 times as fast, and doubling anything else does no
 doubled together. Prints the table of results/FIGURES.md, and exits with 1 if a row fails.
 
 Needs root, 2 CPUs, gcc, libfuse3-dev, pkg-config, the cgroup controller cpu, and what three-hosts needs. All machines
-take about 15 minutes when nothing else runs. Runs that are already in --out are not repeated.
+take about 25 minutes when nothing else runs. Runs that are already in --out are not repeated.
 """
 import argparse
 import json
@@ -144,7 +144,7 @@ def quota(cpus: float) -> Iterator[list[str]]:
 
 def measure(machine: Machine, out: Path, emulator: Path) -> None:
     """Sets up the machine, and stores a run in `out`, and its output beside it."""
-    replicated = f", quorum: {machine.replicas}, level: own, placement: loopback" if machine.replicas > 1 else ""
+    replicated = ", alone: on, quorum: 3, level: own, placement: loopback" if machine.replicas > 1 else ""
     profile = out.with_suffix(".yaml")
     profile.write_text(f"""extends: tradeoffs
 blocks: {10 if machine.replicas > 1 and machine.sync_us else 3}

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """Checks that the column `client p99` ranks the four logs as an open loop does, on a disk that stalls.
 
-The emulated disk of limits.py stands still for 60 ms in every 400. `run` measures the four logs of its first table on it,
-and `load` then measures each at 70 % of its rate there. Prints both latencies beside the plain p99, and exits with 1 if
-`client p99` puts two logs in the opposite order of `load`, where both differ by over a quarter. Needs what limits.py
-needs, and takes about 4 minutes.
+The emulated disk of limits.py stands still for 60 ms in every 400. `run` measures the four logs of its first table
+on it, and `load` then measures each at 70 % of its rate there. Prints both latencies beside the plain p99, and exits
+with 1 if `client p99` puts two logs in the opposite order of `load`, where both differ by over a quarter. Needs what
+limits.py needs, and takes about 3 minutes.
 """
 import argparse
 import itertools
