@@ -10,16 +10,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.ackmark.results.Limit;
 import org.ackmark.results.tradeoff.StoreRun;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the README's sample of {@code ackmark run} with the table that the code prints in 80
- * columns. Values, variants and the number of rows may differ; headings and kinds of rows may not.
+ * columns. Values, variants, limits and the number of rows may differ; headings and kinds of rows
+ * may not.
  */
 class ReadmeSampleTest {
 
   private static final String VARIANT = "\\b(memory|buffered|a?sync|group|mmap)(-[a-z]+)?\\b";
+  private static final String LIMIT = "(× +)[a-z][A-Za-z+ ]*";
   private static final String FIGURE = "n/a|<?\\b\\d[\\d,]*(\\.\\d+)?( ([nµm]?s|[KMG]?i?B)\\b)?";
 
   @Test
@@ -29,7 +32,7 @@ class ReadmeSampleTest {
 
   @Test
   void shouldDetectAChangedHeadingOrCell() {
-    for (String word : List.of("p99", "unbounded", "machine", "ratio")) {
+    for (String word : List.of("p99", "unbounded", "machine", "ratio", "limit")) {
       assertNotEquals(form(printed()), form(printed().replace(word, "other")), word);
     }
   }
@@ -48,13 +51,19 @@ class ReadmeSampleTest {
         .lines()
         .skip(1)
         .takeWhile(line -> line.startsWith(" "))
-        .map(line -> line.replaceFirst("^~", "").replaceAll(VARIANT, "V").replaceAll(FIGURE, "#"))
+        .map(line ->
+            line.replaceFirst("^~", "")
+                .replaceAll(LIMIT, "$1L ")
+                .replaceAll(VARIANT, "V")
+                .replaceAll(FIGURE, "#"))
         .map(line -> line.replaceAll("─+", "─").replaceAll("\\s+", " ").strip())
         .forEach(forms::add);
     return forms;
   }
 
   private static String printed() {
-    return StoreRun.ofTwelveRows(1).text();
+    return StoreRun.ofTwelveRows(1)
+        .limitedBy(_ -> new Limit(Limit.Cause.SHARED_DISK, "Slow.", null))
+        .text();
   }
 }

@@ -5,12 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.ackmark.results.HostUse;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
-import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Samples;
@@ -23,14 +21,7 @@ class LimitColumnTest {
   private static final Limit SYNCS = new Limit(Cause.SYNC_TIME, "Slow.", "Use a faster disk.");
 
   private static String text(Function<Observation, Limit> limit) {
-    StoreRun run = StoreRun.ofTwelveRows(1);
-    run.observations.replaceAll(it -> {
-      var metrics = new TreeMap<>(it.metrics());
-      metrics.put(Metric.CORES.label(), 2.0);
-      metrics.put(Metric.CLIENT_P99_NS.label(), it.point().variant().equals("mmap") ? 693e6 : 4e6);
-      return it.withMetrics(metrics).withLimit(limit.apply(it));
-    });
-    return run.text();
+    return StoreRun.ofTwelveRows(1).limitedBy(limit).text();
   }
 
   private static String ofReplicas(Cause cause) {

@@ -5,7 +5,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Function;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Limit;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
@@ -56,6 +60,17 @@ public final class StoreRun {
     for (StoreLoss.Failure failure : StoreLoss.Failure.values()) {
       losses.add(loss(variant, n, w, failure, null));
     }
+    return this;
+  }
+
+  /** Gives each measurement a limit and a client p99, which is far higher for mmap. */
+  public StoreRun limitedBy(Function<Observation, Limit> limit) {
+    observations.replaceAll(it -> {
+      var metrics = new TreeMap<>(it.metrics());
+      metrics.put(Metric.CORES.label(), 2.0);
+      metrics.put(Metric.CLIENT_P99_NS.label(), it.point().variant().equals("mmap") ? 693e6 : 4e6);
+      return it.withMetrics(metrics).withLimit(limit.apply(it));
+    });
     return this;
   }
 
