@@ -115,6 +115,11 @@ final class LocalLogs implements Closeable {
     followers.remove(id).close();
   }
 
+  /** Silences a follower. Unlike {@link #stop}, it does not sync, nor report that sync. */
+  void cutOff(NodeId id) {
+    network.leave(id);
+  }
+
   /** Starts a follower again. */
   void start(NodeId id, Disk disk, WalOptions options) throws IOException {
     follow(id, disk, LogOpener.of(options));

@@ -111,10 +111,8 @@ class SlowSyncTest {
   }
 
   @Test
-  void shouldNotWaitLongForAQuorumThatIsGone() throws Exception {
-    for (NodeId id : List.of(BYZANTIUM, CYRENE)) {
-      logs.stop(id);
-    }
+  void shouldNotWaitLongForAQuorumThatIsGone() {
+    List.of(BYZANTIUM, CYRENE).forEach(logs::cutOff);
     assertSays(
         "fewer than w=2",
         assertThrows(TooFewReplicasException.class, store::snapshot).getMessage());
