@@ -80,6 +80,17 @@ class ThirdPartyComparisonTest {
   }
 
   @Test
+  void shouldNotGiveALeadWithoutItsInterval() {
+    for (long perSecond : new long[] {140_000, 150_000, 160_000, 150_000}) {
+      measured("group", Guarantee.POWER_LOSS, 64, perSecond);
+      measured("artemis", Guarantee.POWER_LOSS, 64, 100_000);
+    }
+
+    assertTrue(
+        text("artemis").matches("(?s).*times +95% CI\n.* 1.5 +1.[34]-1.[67]\n"), text("artemis"));
+  }
+
+  @Test
   void shouldNameTheVersionTheSettingsAndTheAdapterOfTheWinner() {
     measured("group", Guarantee.POWER_LOSS, 1, 4_000);
     Map<String, String> said =
