@@ -17,13 +17,24 @@ import org.ackmark.wal.format.SegmentHeader;
  * lagBytes} apply only to the interval policy, which syncs periodically in the background. {@link
  * Variant#MEMORY} uses only {@code bufferBytes}.
  *
- * <p><b>The group commit delay.</b> A group is synced {@code groupDelayNs} after its oldest commit
- * began to wait, whether the callers block or add listeners, and on each replica of a replicated
- * log. It is synced sooner only if the group or the buffer is full, if an unreplicated log is
- * closed or its end is truncated, or if fewer than {@code groupSiblings} commits are waiting. The
- * commits that waited when the last sync ended still count for 10 ms, because their writers need
- * time to commit again. Only a thread of the log waits for the delay. Durable records are
- * acknowledged at once, and a wait for {@link Level#WRITTEN} is never delayed.
+ * <p><b>When a group waits.</b> A group is written and synced as soon as the sync before it has
+ * ended, with two exceptions. Both hold for every kind of caller, and on each replica of a
+ * replicated log. Neither holds up a wait for {@link Level#WRITTEN}, or the acknowledgement of a
+ * durable record.
+ *
+ * <ol>
+ *   <li><b>Returning writers.</b> If the writers of recent groups committed again at once, the
+ *       group waits for those of the last one, for at most the duration of a sync. To find that
+ *       out, a log that is busy without a break tries one such wait after 8 syncs, and then at
+ *       growing intervals of up to 2,048 syncs.
+ *   <li><b>The delay.</b> The group is synced {@code groupDelayNs} after its oldest caller began to
+ *       wait. It is synced sooner only if the group or the buffer is full, if an unreplicated log
+ *       is closed or its end is truncated, or if some commits are waiting, but fewer than {@code
+ *       groupSiblings}. A commit is a wait for {@link Level#SYNCED}, however many records it
+ *       covers. The commits that waited when the last sync ended still count for 10 ms, because
+ *       their writers need time to commit again. Only a thread of the log waits for the delay.
+ *       Where each write is a sync, a wait for {@code WRITTEN} ends it.
+ * </ol>
  *
  * @param variant commit policy and file method
  * @param segmentBytes size of a segment file; a larger record gets a larger segment (default: 64

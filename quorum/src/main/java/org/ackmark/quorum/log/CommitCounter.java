@@ -1,18 +1,28 @@
 package org.ackmark.quorum.log;
 
-import java.util.concurrent.atomic.AtomicLong;
-import org.ackmark.wal.Level;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.ackmark.wal.commit.WaitingCommits;
 
 /**
- * Counts the commits of a leader's callers. The leader requests many of them at once, but a
- * replica's log applies its group commit delay only if it knows that enough commits wait.
- * Thread-safe.
+ * Knows for which records a leader's callers wait at {@code SYNCED}. The leader requests many
+ * records at once, but a replica's log must know how many commits wait, to apply its group commit
+ * delay. Thread-safe.
  */
 final class CommitCounter {
-  private final boolean enabled;
-  private final AtomicLong total = new AtomicLong();
+  /**
+   * Up to so many commits are requested one by one. That costs more, but a replica that syncs only
+   * some of them then does not go on counting those, which could make a few writers look like many.
+   */
+  private static final int MAX_SINGLE_COMMITS = 8;
 
-  /** Counts nothing unless {@code enabled}, because all callers would write to one cache line. */
+  /** A request that ends at {@code lsn}. A replica takes its last records for the commits. */
+  record Part(long lsn, int commits) {}
+
+  private final boolean enabled;
+  private final WaitingCommits waiting = new WaitingCommits(); // guarded by this
+
+  /** Counts nothing unless {@code enabled}, because all callers would share one lock. */
   CommitCounter(boolean enabled) {
     this.enabled = enabled;
   }
@@ -21,29 +31,20 @@ final class CommitCounter {
     return enabled;
   }
 
-  /** Notes a caller that is about to wait for the level. */
-  void add(Level level) {
-    if (enabled && level == Level.SYNCED) {
-      total.incrementAndGet();
-    }
+  synchronized void add(long lsn, long committedLsn) {
+    waiting.removeUpTo(committedLsn);
+    waiting.add(lsn);
   }
 
-  /** Returns a cursor for one replica. */
-  Cursor cursor() {
-    return new Cursor();
-  }
-
-  /** Remembers how many of the commits a replica has been told of. */
-  final class Cursor {
-    private final AtomicLong told = new AtomicLong(total.get());
-
-    /** Returns the number of commits since the last call; at least 1. */
-    int take() {
-      if (!enabled) {
-        return 1;
-      }
-      long now = total.get();
-      return Math.clamp(now - told.getAndAccumulate(now, Math::max), 1, Integer.MAX_VALUE);
+  /** Returns the requests for the commit of {@code lsn} and those before it, above the other. */
+  synchronized List<Part> parts(long afterLsn, long lsn) {
+    long[] earlier = waiting.between(afterLsn, lsn);
+    boolean adjacent = earlier.length == 0 || earlier[0] + earlier.length == lsn;
+    if (adjacent || earlier.length >= MAX_SINGLE_COMMITS) {
+      return List.of(new Part(lsn, earlier.length + 1));
     }
+    return LongStream.concat(LongStream.of(earlier), LongStream.of(lsn))
+        .mapToObj(each -> new Part(each, 1))
+        .toList();
   }
 }

@@ -29,7 +29,6 @@ final class FollowerFeed {
   private final Retention retention;
   private final Portion portion;
   private final InFlightRequests flights;
-  private final CommitCounter.Cursor commits;
 
   private ReplicaStatus standing; // null before the first reply
   private boolean greeted; // has reported how much of the term's history it has
@@ -50,12 +49,16 @@ final class FollowerFeed {
     this.retention = new Retention(lead.tail, cluster.options().tailBytes());
     this.portion = new Portion(cluster);
     this.flights = new InFlightRequests(cluster.options().windowBytes());
-    this.commits = lead.commits.cursor();
   }
 
   /** The follower's state if it has adopted the term, or null. */
   ReplicaStatus adopted() {
     return adopted ? standing : null;
+  }
+
+  /** The follower's latest report; null before the first. */
+  ReplicaStatus standing() {
+    return standing;
   }
 
   /** Why the follower lacks a snapshot; empty if it does not. */
@@ -110,17 +113,31 @@ final class FollowerFeed {
     boolean sent = true;
     while (sent && hasRoom()) {
       Level level = lead.wanted.levelAbove(sentLsn);
+      if (level == null) {
+        retention.end(); // all that is wanted was sent
+      }
       sent = level == null ? askAgain() : sendRecords(level);
     }
-    if (sent && !waking && !flights.isFull() && lead.wanted.levelAbove(sentLsn) != null) {
-      long leftNs = flights.gapLeftNs(cluster.timer().nowNs());
-      cluster.timer().schedule(Math.max(leftNs, MIN_WAKE_NS), () -> lead.guarded(this::wake));
-      waking = true;
+    if (sent) {
+      awaitRoom();
     }
     if (lead.own.owesSnapshot(standing)) {
       shipping.ship();
     } else {
       shipping.forgetTrouble();
+    }
+  }
+
+  /** Requests without records need no room: the reply that makes room may be a delay away. */
+  private void awaitRoom() {
+    boolean sent = true;
+    while (sent) {
+      sent = askAgain();
+    }
+    if (!waking && !flights.isFull() && lead.wanted.levelAbove(sentLsn) != null) {
+      long leftNs = flights.gapLeftNs(cluster.timer().nowNs());
+      cluster.timer().schedule(Math.max(leftNs, MIN_WAKE_NS), () -> lead.guarded(this::wake));
+      waking = true;
     }
   }
 
@@ -144,24 +161,35 @@ final class FollowerFeed {
       return false;
     }
     retention.end();
-    return !records.get().payloads().isEmpty() && sendAsCommits(records.get(), level);
+    if (records.get().payloads().isEmpty()) {
+      return false;
+    }
+    return level == Level.SYNCED && lead.commits.isEnabled()
+        ? sendAsCommits(records.get())
+        : send(records.get(), level);
   }
 
   /**
    * A follower counts each record of a request for SYNCED as a commit. So any further records go
    * ahead in a request of their own, or a lone writer's transaction would wait for the group delay.
    */
-  private boolean sendAsCommits(Records records, Level level) {
-    int ahead = level == Level.SYNCED ? records.payloads().size() - commits.take() : 0;
-    if (ahead <= 0 || !lead.commits.isEnabled()) {
-      return send(records, level);
+  private boolean sendAsCommits(Records records) {
+    long lastLsn = Math.min(records.lastLsn(), lead.wanted.lsnAt(Level.SYNCED));
+    Records rest = records;
+    for (CommitCounter.Part part : lead.commits.parts(sentLsn, lastLsn)) {
+      int count = (int) (part.lsn() - sentLsn);
+      int ahead = count - part.commits();
+      if (ahead > 0 && !send(rest.first(ahead), Level.RECEIVED)
+          || !send(rest.first(count).after(ahead), Level.SYNCED)) {
+        return false;
+      }
+      rest = rest.after(count);
     }
-    return send(records.first(ahead), Level.RECEIVED) && send(records.after(ahead), level);
+    return true;
   }
 
   /** Requests another level for records that were sent before a caller wanted that level. */
   private boolean askAgain() {
-    retention.end(); // all that is wanted was sent
     for (Level level : new Level[] {Level.SYNCED, Level.WRITTEN, Level.RECEIVED}) {
       long lsn = Math.min(lead.wanted.lsnAt(level), sentLsn);
       // The reply to a higher level will do, unless it comes only after a group delay.
@@ -251,6 +279,9 @@ final class FollowerFeed {
       greeted = true;
       resumeAfter(reported.receivedLsn());
     }
+    if (awaited && lead.commits.isEnabled() && reported.receivedLsn() >= flight.lastLsn) {
+      flights.mergeSyncsOvertakenBy(flight);
+    }
     heard(reported, awaited ? flight.lastLsn : 0);
   }
 
@@ -264,9 +295,6 @@ final class FollowerFeed {
     } else if (hasAdopted) {
       flights.settle(reported);
       sentLsn = Math.max(sentLsn, reported.receivedLsn()); // a snapshot may have brought more
-    }
-    if (reported.durableLsn() >= lead.tail.lastLsn()) {
-      var _ = commits.take(); // those of records that had been sent must not count for later ones
     }
     adopted |= hasAdopted;
     if (adopted) {

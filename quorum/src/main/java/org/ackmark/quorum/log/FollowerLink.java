@@ -260,6 +260,12 @@ final class FollowerLink {
     return silenceNs() > 3 * cluster.options().retry().toNanos();
   }
 
+  /** Whether the follower, by its latest report, has records to sync before it adopts the term. */
+  synchronized boolean mustSyncToAdopt() {
+    ReplicaStatus latest = feed == null || feed.standing() == null ? standing : feed.standing();
+    return !lead.counts(latest) && latest.receivedLsn() > latest.durableLsn();
+  }
+
   /** Whether the follower would promise a higher term. */
   synchronized boolean isAvailable() {
     return !isSilent() && (session != null ? session.counts() : outrankedTicks >= 0);

@@ -23,7 +23,7 @@ final class HistoryFetch {
 
   private LogRequest question; // sent to the holder; null when none is open
   private long askedNs;
-  private boolean installing;
+  private LogRequest ownRequest; // to the own replica; null when none is open
 
   HistoryFetch(
       LogCluster cluster, LeaderStart start, History history, NodeId holder, Promise promise) {
@@ -67,16 +67,21 @@ final class HistoryFetch {
 
   /** Whether the own replica is working on a snapshot; checking a large one takes long. */
   boolean isInstalling() {
-    return installing;
+    return ownRequest instanceof LogRequest.Install;
+  }
+
+  /** Whether the own replica is adopting the term, for which it syncs its log. */
+  boolean isAdopting() {
+    return ownRequest instanceof LogRequest.Adopt;
   }
 
   private void askOwn(LogRequest request) {
-    installing = request instanceof LogRequest.Install;
+    ownRequest = request;
     start.ask(
         cluster.self(),
         request,
         reply -> {
-          installing = false;
+          ownRequest = null;
           switch (reply) {
             case Stands stands -> continueFrom(request, stands.standing());
             case Wants wants -> {

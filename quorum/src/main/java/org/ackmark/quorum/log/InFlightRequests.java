@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import org.ackmark.wal.Level;
 
 /**
  * Flow control for replication to one follower. Tracks the requests in flight, oldest first, and
@@ -45,6 +46,10 @@ final class InFlightRequests {
     private boolean settledBy(ReplicaStatus reported) {
       return request instanceof LogRequest.Append append
           && reported.lsnAt(append.level()) >= lastLsn;
+    }
+
+    private boolean awaitsSync() {
+      return request instanceof LogRequest.Append append && append.level() == Level.SYNCED;
     }
   }
 
@@ -104,6 +109,25 @@ final class InFlightRequests {
       if (flight.settledBy(reported)) {
         each.remove();
         bytes -= flight.bytes;
+      }
+    }
+  }
+
+  /**
+   * Keeps only the last of the requests for a sync whose records the follower is known to have. A
+   * group commit delay holds their replies back, which says nothing about the link. The last one
+   * covers the others, and stays so that its loss is noticed.
+   */
+  void mergeSyncsOvertakenBy(Flight answered) {
+    boolean covered = false;
+    for (Iterator<Flight> each = flights.descendingIterator(); each.hasNext(); ) {
+      Flight flight = each.next();
+      if (flight.awaitsSync() && flight.lastLsn <= answered.lastLsn) {
+        if (covered) {
+          each.remove();
+          bytes -= flight.bytes;
+        }
+        covered = true;
       }
     }
   }

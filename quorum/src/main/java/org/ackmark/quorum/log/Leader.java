@@ -335,7 +335,7 @@ final class Leader implements Acknowledgements.Source {
   void await(long lsn, Epoch epoch, Level level, long deadlineNs)
       throws IOException, InterruptedException {
     if (lsn > lsnAt(level)) {
-      leadership.commits.add(level);
+      leadership.noteCommit(lsn, level);
       boolean mayJoin = level == cluster.quorum().level() && Thread.currentThread().isVirtual();
       try {
         if (!mayJoin || !returning.enter(lsn)) {
@@ -356,7 +356,7 @@ final class Leader implements Acknowledgements.Source {
   /** Calls the listener when the record that had this LSN in {@code epoch} reaches the level. */
   void await(long lsn, Epoch epoch, Level level, AckListener listener) throws IOException {
     if (lsn > lsnAt(level)) {
-      leadership.commits.add(level);
+      leadership.noteCommit(lsn, level);
       if (!acknowledgements.noteIfListener(lsn, level)
           || leadership.unwantedBytes() >= EARLY_SEND_BYTES) {
         want(level, lsn);

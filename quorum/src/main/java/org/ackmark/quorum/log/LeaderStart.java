@@ -23,8 +23,9 @@ import org.ackmark.quorum.net.Timer.Pending;
  * a new term and selects the most up-to-date log among them. It updates its own log to match
  * ({@link HistoryFetch}), and then waits until the logs of a write quorum match its own ({@link
  * Leadership}). If a replica already has a higher term, the leader makes another attempt with a
- * still higher term. The start fails when it has made no progress for the timeout. Single use.
- * Thread-safe; runs on the threads that deliver the replies.
+ * still higher term. The start fails when it has made no progress for the timeout, or for {@link
+ * LogCluster#timeoutsPerSync} of them while replicas sync. Single use. Thread-safe; runs on the
+ * threads that deliver the replies.
  */
 final class LeaderStart {
   /** The retry intervals without a reply after which another replica's history is first chosen. */
@@ -57,6 +58,7 @@ final class LeaderStart {
   private LogRequest.Enrol enrolment;
   private History history;
   private long patienceNs;
+  private long syncingNs; // when the start was last seen to wait for syncs
   private long furthestLsn = -1;
   private long furthestSnapshotBytes;
 
@@ -79,6 +81,7 @@ final class LeaderStart {
     outcome.whenComplete((_, failure) -> ended(failure));
     steps.take(() -> {
       progressed();
+      syncingNs = progressNs;
       if (!isRenewal()) { // the callers of a serving log have deadlines
         giveUpIfStalled();
       }
@@ -140,13 +143,19 @@ final class LeaderStart {
     if (fetch != null && fetch.isInstalling()) {
       progressed();
     }
-    long leftNs = progressNs + cluster.timeoutNs() - cluster.timer().nowNs();
+    noteSyncing();
+    long syncedForNs =
+        Math.clamp(
+            syncingNs - progressNs, 0, (cluster.timeoutsPerSync() - 1) * cluster.timeoutNs());
+    long leftNs = progressNs + syncedForNs + cluster.timeoutNs() - cluster.timer().nowNs();
+    long timeouts = 1 + syncedForNs / cluster.timeoutNs();
     if (leftNs > 0) {
       Runnable check = this::giveUpIfStalled;
       deadline = cluster.timer().schedule(leftNs, () -> steps.take(check));
     } else if (leadership != null) {
       abandon(
-          TooFewReplicasException.atStart(cluster, cluster.quorum().w(), leadership.troubles()));
+          TooFewReplicasException.atStart(
+              cluster, cluster.quorum().w(), timeouts, leadership.troubles()));
     } else {
       String troubles =
           fetch == null ? promises.troubles() : "the leader's own log has stopped catching up";
@@ -156,7 +165,18 @@ final class LeaderStart {
               .collect(Collectors.joining());
       abandon(
           TooFewReplicasException.atStart(
-              cluster, rules.promisesNeeded(cluster.quorum()), troubles));
+              cluster, rules.promisesNeeded(cluster.quorum()), timeouts, troubles));
+    }
+  }
+
+  /**
+   * A replica adopts a term only when it has synced its backlog, and shows no progress till then.
+   */
+  private void noteSyncing() {
+    boolean ownSyncs =
+        fetch != null && fetch.isAdopting() && own.log().appendedLsn() > own.log().durableLsn();
+    if (ownSyncs || leadership != null && leadership.awaitsSyncs()) {
+      syncingNs = cluster.timer().nowNs();
     }
   }
 
@@ -172,6 +192,7 @@ final class LeaderStart {
   }
 
   private void tick() {
+    noteSyncing();
     if (fetch == null) {
       if (!pausing) {
         promises.ask();

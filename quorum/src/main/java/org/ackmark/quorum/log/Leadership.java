@@ -61,7 +61,6 @@ final class Leadership {
   final RosterKeeper keeper;
   final AwaitedLsns wanted = new AwaitedLsns();
   final CommitCounter commits;
-  private final CommitCounter.Cursor ownCommits;
   private final List<FollowerLink> links;
   private final Object appending = new Object();
   private final AtomicBoolean sending = new AtomicBoolean(); // the network thread is about to
@@ -89,7 +88,6 @@ final class Leadership {
     this.rules = rules;
     this.events = events;
     this.commits = new CommitCounter(own.log().delaysSyncs());
-    this.ownCommits = commits.cursor();
     this.tail = new Tail(history.lastLsn(), cluster.options().tailBytes());
     this.marks = new TermWatermarks(term, own, tail, cluster.quorum(), rules);
     this.keeper = new RosterKeeper(cluster, enrolment, rules);
@@ -248,14 +246,31 @@ final class Leadership {
         : Math.min(own.log().writtenLsn(), marks.lsnAt(Level.WRITTEN));
   }
 
+  /** Notes a caller that is about to wait for the record. */
+  void noteCommit(long lsn, Level level) {
+    if (commits.isEnabled() && level == Level.SYNCED) {
+      commits.add(lsn, marks.lsnAt(level));
+    }
+  }
+
   /** Brings the record to {@code level} in the local log and at the followers. */
   void want(Level level, long lsn) throws IOException {
     if (lsn > tail.lastLsn()) {
       throw cutOff(lsn);
     }
+    long earlierLsn = wanted.lsnAt(level);
     wanted.raise(level, lsn);
     sendWanted(); // first, because the followers' way is the longer one
-    int commits = level == Level.SYNCED ? ownCommits.take() : 1;
+    if (!commits.isEnabled() || level != Level.SYNCED) {
+      wantOwn(level, lsn, 1);
+      return;
+    }
+    for (CommitCounter.Part part : commits.parts(earlierLsn, lsn)) {
+      wantOwn(level, part.lsn(), part.commits());
+    }
+  }
+
+  private void wantOwn(Level level, long lsn, int commits) throws IOException {
     BatchListener reached = new CommitBatch(commits, (_, failure) -> ownReached(failure));
     try {
       own.syncs().await(lsn, level, reached);
@@ -462,6 +477,12 @@ final class Leadership {
     cluster.members().forEach(node -> states.put(node, own.state()));
     links.forEach(link -> states.put(link.node(), link.state()));
     return states;
+  }
+
+  /** Whether enough replicas can adopt the term once they have synced what they hold. */
+  boolean awaitsSyncs() {
+    long syncing = links.stream().filter(FollowerLink::mustSyncToAdopt).count();
+    return syncing > 0 && marks.adopters() + syncing >= rules.adoptersNeeded(cluster.quorum());
   }
 
   String troubles() {

@@ -13,7 +13,7 @@ import java.time.Duration;
  * @param timeout how long a caller waits for a write quorum (W replicas) before it gets an error,
  *     and how long a starting leader may go without progress. Replicas that sync each record share
  *     one sync when a caller has waited for about half of it. If the quorum's level is below {@code
- *     SYNCED}, a blocking sync may take 24 times as long while W replicas answer
+ *     SYNCED}, a blocking sync, and a start that waits for syncs, may take 24 times as long
  * @param retry the time without a reply after which a request to a replica is retried; should be
  *     longer than a sync takes
  * @param bufferBytes the maximum total size of the records that a write quorum has not yet written;

@@ -57,18 +57,26 @@ final class OwnDisk implements AutoCloseable {
    * wait for others run the work themselves.
    */
   void run(Work work) throws IOException {
-    run(work, 1);
+    run(work, 1, 0);
   }
 
   /** Like {@link #run(Work)}, for work that syncs the log, which may take several timeouts. */
   void runSync(Work work) throws IOException {
-    run(work, cluster.timeoutsPerSync());
+    runSync(work, 0);
   }
 
-  private void run(Work work, int timeouts) throws IOException {
+  /** Like {@link #runSync(Work)}, for a caller that has waited so long for the same sync. */
+  void runSync(Work work, long waitedNs) throws IOException {
+    run(work, cluster.timeoutsPerSync(), waitedNs / cluster.timeoutNs());
+  }
+
+  private void run(Work work, int timeouts, long usedTimeouts) throws IOException {
     if (!cluster.workers().mayBlock()) {
       work.run();
       return;
+    }
+    if (usedTimeouts >= timeouts && hasBacklog()) {
+      throw stuck();
     }
     CompletableFuture<Void> done = new CompletableFuture<>();
     thread.execute(() -> {
@@ -82,16 +90,19 @@ final class OwnDisk implements AutoCloseable {
       }
     });
     long before = progress();
-    int stalls = 0;
+    long stalls = usedTimeouts;
     while (!Futures.awaitUntil(done, System.nanoTime() + cluster.timeoutNs())) {
       stalls = progress() == before ? stalls + 1 : 0;
-      boolean hasBacklog = log.writtenLsn() > log.durableLsn();
-      if (stalls >= (hasBacklog ? timeouts : 1) && done.cancel(false)) {
+      if (stalls >= (hasBacklog() ? timeouts : 1) && done.cancel(false)) {
         throw stuck();
       }
       before = progress();
     }
     Futures.outcome(done);
+  }
+
+  private boolean hasBacklog() {
+    return log.writtenLsn() > log.durableLsn();
   }
 
   private long progress() {

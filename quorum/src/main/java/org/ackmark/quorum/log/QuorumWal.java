@@ -55,7 +55,8 @@ import org.ackmark.wal.store.LogOpener;
  *
  * <p>If records are acknowledged below {@link Level#SYNCED}, a sync may have a long backlog to
  * write. A call that blocks for one, such as {@link #close} or a store's snapshot, then waits for
- * up to 24 timeouts, as long as W replicas answer.
+ * up to 24 timeouts in all, as long as W replicas answer. So does the start of a leader whose
+ * replicas have such a backlog.
  *
  * <p>With {@link Workers#onNetwork}, listeners run on the network thread, which must never wait for
  * replicas. On that thread, {@code append} fails immediately if the buffer is full, {@code close}
@@ -432,7 +433,8 @@ public final class QuorumWal
       return;
     }
     boolean working = leader.isWorking();
-    try (Closeable _ = () -> release(working);
+    long startNs = System.nanoTime();
+    try (Closeable _ = () -> release(working, System.nanoTime() - startNs);
         Closeable _ = this::end) {
       settle();
     } catch (Error e) {
@@ -449,10 +451,10 @@ public final class QuorumWal
     }
   }
 
-  private void release(boolean working) throws IOException {
+  private void release(boolean working, long waitedNs) throws IOException {
     try {
       if (cluster.workers().mayBlock()) { // closing would wait for a frozen disk without a limit
-        leader.ownDisk.runSync(own::sync);
+        leader.ownDisk.runSync(own::sync, waitedNs);
       }
     } catch (TooFewReplicasException e) {
       leader.ownDisk.eventually(this::releaseQuietly);

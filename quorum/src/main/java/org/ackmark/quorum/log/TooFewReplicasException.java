@@ -23,10 +23,12 @@ public final class TooFewReplicasException extends IOException {
     super(what + ": " + (troubles.isEmpty() ? "the replicas answer too slowly" : troubles));
   }
 
-  static TooFewReplicasException atStart(LogCluster cluster, int needed, String troubles) {
+  static TooFewReplicasException atStart(
+      LogCluster cluster, int needed, long timeouts, String troubles) {
     return new TooFewReplicasException(
         "the leader did not start: it needs %s of n=%s replicas, and made no progress for %s"
-            .formatted(needed, cluster.quorum().n(), cluster.options().timeout()),
+            .formatted(
+                needed, cluster.quorum().n(), cluster.options().timeout().multipliedBy(timeouts)),
         troubles);
   }
 }

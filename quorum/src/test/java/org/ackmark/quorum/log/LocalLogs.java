@@ -30,6 +30,7 @@ final class LocalLogs implements Closeable {
   private final List<Workers> workers = new ArrayList<>();
   private final boolean snapshots;
   private boolean bursts;
+  private LogCluster cluster;
   private QuorumWal log;
 
   private LocalLogs(boolean snapshots) {
@@ -84,7 +85,7 @@ final class LocalLogs implements Closeable {
         members.size() == MANY
             ? Workers.onNetwork(leader.name(), leaders)
             : Workers.threads(leader.name());
-    LogCluster cluster = new LogCluster(leader, members, quorum, network, timer, own, options);
+    cluster = new LogCluster(leader, members, quorum, network, timer, own, options);
     LogOpener opener =
         QuorumWal.opener(cluster, copies, snapshots, replica -> network.join(leader, replica));
     return (disk, knownDurableLsn) -> {
@@ -118,6 +119,15 @@ final class LocalLogs implements Closeable {
   /** Silences a follower. Unlike {@link #stop}, it does not sync, nor report that sync. */
   void cutOff(NodeId id) {
     network.leave(id);
+  }
+
+  /** Starts a follower as the next leader, which the caller must close. */
+  QuorumWal promote(NodeId id) throws IOException {
+    Workers own = Workers.threads(id.name());
+    return QuorumWal.open(
+        new LogCluster(
+            id, cluster.members(), cluster.quorum(), network, timer, own, cluster.options()),
+        followers.get(id));
   }
 
   /** Starts a follower again. */

@@ -5,6 +5,7 @@ import static org.ackmark.quorum.log.SimLogs.BYZANTIUM;
 import static org.ackmark.quorum.log.SimLogs.CYRENE;
 import static org.ackmark.quorum.log.SimLogs.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
@@ -126,5 +127,44 @@ class SlowSyncTest {
     freezeSyncs(BYZANTIUM, CYRENE);
     assertSays(
         "24 timeouts", assertThrows(TooFewReplicasException.class, store::snapshot).getMessage());
+  }
+
+  @Test
+  @Tag("deep")
+  void shouldCloseWithinOneLimitWhenAllDisksFreeze() {
+    freezeSyncs(ATHENS, BYZANTIUM, CYRENE);
+    var _ = thaw.completeOnTimeout(true, 36 * TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+
+    assertThrows(TooFewReplicasException.class, store::close);
+    assertFalse(thaw.isDone(), "close has waited for a second limit of 24 timeouts");
+  }
+
+  /** The old leader is cut off, so the next one and its follower still have their backlog. */
+  @ParameterizedTest
+  @ValueSource(strings = {"leader", "follower", "both"})
+  void shouldFailOverWhileReplicasSyncTheirBacklog(String slow) throws Exception {
+    logs.log().await(1, Level.WRITTEN);
+    for (NodeId id : List.of(BYZANTIUM, CYRENE)) {
+      while (logs.follower(id).log().writtenLsn() < 1) {
+        Thread.sleep(1);
+      }
+    }
+    logs.cutOff(ATHENS);
+    freezeSyncs(
+        switch (slow) {
+          case "leader" -> new NodeId[] {BYZANTIUM};
+          case "follower" -> new NodeId[] {CYRENE};
+          default -> new NodeId[] {BYZANTIUM, CYRENE};
+        });
+    thawLater();
+
+    try (QuorumWal next = logs.promote(BYZANTIUM)) {
+      assertEquals(1, next.durableLsn());
+    }
+    try {
+      store.close();
+    } catch (IOException deposed) {
+      // it may not have heard of the next leader before it closes
+    }
   }
 }

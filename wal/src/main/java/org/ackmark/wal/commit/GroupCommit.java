@@ -2,6 +2,7 @@ package org.ackmark.wal.commit;
 
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.wal.Level;
 
 /**
@@ -13,16 +14,19 @@ import org.ackmark.wal.Level;
  *
  * <ul>
  *   <li>If only one caller is waiting, that caller is the leader, and no other thread is woken.
- *   <li>With several blocking callers, the log waits for the callers of the previous group to
- *       submit their next records, provided that {@link Linger} has measured a benefit from
- *       waiting. The last caller to submit a record becomes the leader, because it is already
- *       running.
+ *   <li>If the log waits for blocking callers to return, the last of them becomes the leader,
+ *       because it is already running.
  *   <li>If acknowledgement listeners append the next records, the thread that runs the listeners
  *       becomes the leader after it has called them all.
  *   <li>In all other cases, or if the expected records do not arrive in time, the background
  *       committer thread becomes the leader. It also leads every group that {@link GroupDelay}
  *       holds back.
  * </ul>
+ *
+ * <p>Apart from that delay, a group waits only in the {@link GroupJoinWindow}. The window opens if
+ * the writers {@linkplain ReturningWriters do come back}, unless {@link Linger} has measured that
+ * they are served faster in two alternating groups. {@link org.ackmark.wal.WalOptions} states the
+ * contract.
  *
  * <p>LevelDB and PostgreSQL also use a calling thread as the leader. However, they choose the first
  * caller of a group, which must be woken before the sync can start. Letting threads take turns as
@@ -39,17 +43,19 @@ final class GroupCommit implements CommitPolicy {
   private final LogCore core;
   private final Progress progress;
   private final AtomicBoolean leading = new AtomicBoolean();
+  private final AtomicLong commits = new AtomicLong(); // all that have waited for a sync
   private final GroupDelay delay;
-  private final GroupJoinWindow reunion = new GroupJoinWindow();
+  private final GroupJoinWindow window = new GroupJoinWindow();
   private final Committer committer;
 
   // guarded by leading
+  private final ReturningWriters writers = new ReturningWriters();
   private final Linger linger = new Linger(true);
-  private long expectedLsn;
 
   private volatile boolean
       wokeThreads; // with the last group; they need the processors to come back
   private volatile boolean inline; // whether listeners add the next listeners
+  private volatile boolean spins; // whether the committer waits out the window awake
 
   GroupCommit(LogCore core) {
     this.core = core;
@@ -62,7 +68,7 @@ final class GroupCommit implements CommitPolicy {
             this::hasWork,
             this::leadNext,
             () -> progress.completions().isBatched() || wokeThreads ? 0 : SPIN_NS,
-            reunion::pollIntervalNs);
+            window::pollIntervalNs);
     progress.completions().afterListeners(this::leadAfterListeners);
   }
 
@@ -74,6 +80,7 @@ final class GroupCommit implements CommitPolicy {
       return;
     }
     Epoch epoch = progress.epochOf(lsn);
+    commits.incrementAndGet();
     while (progress.durableLsn() < lsn) {
       progress.requireWorking();
       epoch.requireKept(lsn);
@@ -87,8 +94,8 @@ final class GroupCommit implements CommitPolicy {
 
   /** Whether the caller waits alone, or is the last one that the log waited for. */
   private boolean mayLead() {
-    return reunion.isOpen()
-        ? reunion.isComplete(progress.appendedLsn())
+    return window.isOpen()
+        ? window.isComplete(commits.get())
         : !committer.isActive() && progress.waiters().isEmpty() && !Parking.holdsTheOnlyCarrier();
   }
 
@@ -100,7 +107,7 @@ final class GroupCommit implements CommitPolicy {
     if (!delay.holds()) {
       return true;
     }
-    reunion.end();
+    window.end();
     leading.set(false);
     return false;
   }
@@ -108,15 +115,15 @@ final class GroupCommit implements CommitPolicy {
   private final Runnable callCommitter = this::callCommitter;
 
   private void callCommitter() {
-    if (reunion.alert() || !reunion.isOpen()) {
+    if (window.alert() || !window.isOpen() || spins) {
       committer.signal();
     }
   }
 
   private void leadOwn(long lsn) throws IOException {
-    boolean together = reunion.isOpen();
+    boolean together = window.isOpen();
     try {
-      reunion.end(together);
+      window.end(together);
       lead(together ? Long.MAX_VALUE : lsn, core.options().groupCapBytes());
     } finally {
       leading.set(false);
@@ -128,7 +135,7 @@ final class GroupCommit implements CommitPolicy {
   }
 
   private boolean hasWork() {
-    return !leading.get() && isWanted() && !reunion.isAwaited();
+    return !leading.get() && isWanted() && (spins || !window.isAwaited());
   }
 
   // Also counts records that another thread is writing: that thread may want no sync, and signals
@@ -143,7 +150,7 @@ final class GroupCommit implements CommitPolicy {
 
   /** Runs on the completion thread, which is running and has no more listeners to call. */
   private void leadAfterListeners() {
-    boolean may = inline && reunion.isOpen() && progress.completions().awaitsOnly(Level.SYNCED);
+    boolean may = inline && window.isOpen() && progress.completions().awaitsOnly(Level.SYNCED);
     if (!may || !isWanted()) {
       alertCommitter(); // it leads instead
       return;
@@ -153,14 +160,14 @@ final class GroupCommit implements CommitPolicy {
       return;
     }
     try {
-      boolean leads = allReturned() || linger.budgetNs() == 0;
-      if (leads && reunion.isAwaited() && progress.waiters().isEmpty()) {
-        reunion.relax(); // only a listener that blocks keeps this thread from coming here again
+      boolean leads = !writers.areAwaited() || window.isComplete(commits.get());
+      if (leads && window.isAwaited() && progress.waiters().isEmpty()) {
+        window.relax(); // only a listener that blocks keeps this thread from coming here again
       } else {
         alertCommitter();
       }
       if (leads) {
-        reunion.end();
+        window.end();
         lead(Long.MAX_VALUE, core.options().groupCapBytes());
       }
     } catch (IOException e) {
@@ -175,7 +182,7 @@ final class GroupCommit implements CommitPolicy {
   }
 
   private void alertCommitter() {
-    if (reunion.alert()) {
+    if (window.alert()) {
       committer.signal();
     }
   }
@@ -186,8 +193,9 @@ final class GroupCommit implements CommitPolicy {
       return; // a caller has just begun to lead its own group
     }
     try {
-      reunion.end(false);
-      lead(Long.MAX_VALUE, core.options().groupCapBytes() - gather());
+      long writtenBytes = gather();
+      window.end(false);
+      lead(Long.MAX_VALUE, core.options().groupCapBytes() - writtenBytes);
     } finally {
       leading.set(false);
     }
@@ -196,6 +204,7 @@ final class GroupCommit implements CommitPolicy {
 
   private void lead(long limitLsn, long capBytes) throws IOException {
     GroupDelay.Begun group = delay.begun();
+    writers.groupBegins(commits.get(), System.nanoTime());
     if (capBytes > 0 && core.write(limitLsn, capBytes) == 0) {
       Parking.rest(); // all is written, or a thread is still copying the next record
     }
@@ -206,67 +215,67 @@ final class GroupCommit implements CommitPolicy {
     core.sync();
     long endNs = System.nanoTime();
     delay.synced(group);
-    long acknowledged = progress.durableLsn() - before;
+    prepareNextGroup(before, endNs - startNs, endNs);
+  }
+
+  /** Opens the window, if the next group should wait for the records above {@code beforeLsn}. */
+  private void prepareNextGroup(long beforeLsn, long syncNs, long nowNs) {
+    long acknowledged = progress.durableLsn() - beforeLsn;
     boolean blocked = !progress.waiters().isEmpty();
+    boolean listened = progress.completions().awaits(Level.SYNCED);
     if (wokeThreads != blocked) {
       wokeThreads = blocked;
     }
-    if (blocked || progress.completions().awaits(Level.SYNCED)) {
-      long waiting = blocked ? 1 : progress.appendedLsn() - before;
-      linger.ended(acknowledged, waiting, endNs - startNs, endNs);
+    writers.groupSynced(commits.get(), nowNs);
+    boolean waits = false;
+    if (writers.doReturn() && (blocked || listened)) {
+      linger.ended(acknowledged, blocked ? 1 : progress.appendedLsn() - beforeLsn, syncNs, nowNs);
+      // The next batch may not come before this one is synced.
+      waits = linger.lingers() && (blocked || !progress.completions().isBatched());
     }
-    expectedLsn = progress.appendedLsn() + acknowledged;
-    // A delay that is shorter than a sync has passed before the writers can return.
-    if ((blocked && linger.budgetNs() > 0 || inline) && delay.delayNs() <= endNs - startNs) {
-      reunion.begin(expectedLsn, endNs + Math.max(endNs - startNs, linger.budgetNs()));
-      if (!reunion.isWatched()) {
-        committer.signal();
-      }
+    boolean callsListeners = inline && progress.completions().isReady();
+    // Blocked threads need this processor to come back.
+    boolean spinsNow = waits && !blocked && !callsListeners;
+    if (spins != spinsNow) {
+      spins = spinsNow;
+    }
+    if (!waits && !callsListeners) {
+      return;
+    }
+    long limitNs = Math.max(syncNs, linger.budgetNs());
+    long waitNs = waits ? writers.beginWait(limitNs) : 0;
+    if (callsListeners) {
+      waitNs = limitNs; // the completion thread ends it sooner
+    } else if (spinsNow) {
+      waitNs = Math.min(waitNs, linger.spinBudgetNs(acknowledged));
+    }
+    window.begin(writers.expectedCount(), nowNs + waitNs);
+    if (!spinsNow && !window.isWatched()) {
+      committer.signal();
     }
   }
 
-  /** Waits for more commits; returns the number of bytes that were written meanwhile. */
+  /**
+   * Waits for more commits, and returns the number of bytes that were written meanwhile. Only the
+   * sync is held back: listeners that wait for a write get it, and in the window a large group is
+   * written in parts, so that less is left to do at the end.
+   */
   private long gather() throws IOException {
-    if (delay.holds()) {
-      return writeWhileDelaying();
-    }
-    if (allReturned() || !progress.waiters().isEmpty()) {
-      return 0; // blocked threads need this processor to come back
-    }
-    if (progress.completions().isBatched()) {
-      return 0; // the next batch may not come before this one is synced
-    }
-    long budgetNs = linger.spinBudgetNs(Math.max(0, expectedLsn - progress.appendedLsn()));
-    return budgetNs == 0 ? 0 : writeWhileGathering(System.nanoTime() + budgetNs);
-  }
-
-  // The delay holds back only the sync, so listeners that wait for a write get it meanwhile.
-  private long writeWhileDelaying() throws IOException {
+    long capBytes = core.options().groupCapBytes();
     long written = 0;
-    while (written < core.options().groupCapBytes() && delay.holds()) {
+    while (written < capBytes) {
+      boolean delayed = delay.holds();
+      if (!delayed && !areListenersReturning()) {
+        break;
+      }
       if (isWriteWanted()) {
-        written += core.write(Long.MAX_VALUE, core.options().groupCapBytes() - written);
+        written += core.write(Long.MAX_VALUE, capBytes - written);
         progress.announceWritten();
         Parking.rest(); // a thread may still be copying the next record
-      } else {
+      } else if (delayed) {
         delay.pass(this::isWriteWanted);
-      }
-    }
-    return written;
-  }
-
-  private boolean isWriteWanted() {
-    return progress.completions().lowestAwaited(Level.WRITTEN) != Long.MAX_VALUE;
-  }
-
-  // Writes what has arrived while other records still come, so that less is left to write before
-  // the sync.
-  private long writeWhileGathering(long deadlineNs) throws IOException {
-    long written = 0;
-    while (!allReturned() && System.nanoTime() < deadlineNs) {
-      if (core.ring().pendingBytes() >= EARLY_WRITE_BYTES
-          && written + EARLY_WRITE_BYTES <= core.options().groupCapBytes()) {
-        written += core.write(Long.MAX_VALUE, EARLY_WRITE_BYTES);
+      } else if (core.ring().pendingBytes() >= EARLY_WRITE_BYTES) {
+        written += core.write(Long.MAX_VALUE, Math.min(EARLY_WRITE_BYTES, capBytes - written));
       } else {
         Parking.pause();
       }
@@ -274,23 +283,35 @@ final class GroupCommit implements CommitPolicy {
     return written;
   }
 
-  private boolean allReturned() {
-    return progress.appendedLsn() >= expectedLsn;
+  private boolean areListenersReturning() {
+    return spins
+        && window.isAwaited()
+        && !window.isComplete(commits.get())
+        && progress.waiters().isEmpty();
+  }
+
+  private boolean isWriteWanted() {
+    return progress.completions().awaits(Level.WRITTEN) // takes no lock, unlike the next call
+        && progress.completions().lowestAwaited(Level.WRITTEN) != Long.MAX_VALUE;
   }
 
   @Override
   public void listenerAdded(Level level) {
-    if (level != Level.SYNCED) {
+    if (level == Level.SYNCED) {
+      commits.incrementAndGet();
+    } else {
       delay.wake();
     }
     boolean inlineNow = progress.completions().isCurrent();
     if (inline != inlineNow) {
       inline = inlineNow;
     }
-    if (inlineNow && reunion.isOpen()) {
+    if (inlineNow && window.isOpen() && !spins) {
       return; // the completion thread leads after the other listeners, or the committer does
     }
-    reunion.end(); // no thread would lead if the last missing writer added a listener
+    if (!spins) {
+      window.end(); // no thread would lead if the last missing writer added a listener
+    }
     committer.signal();
   }
 
@@ -315,11 +336,9 @@ final class GroupCommit implements CommitPolicy {
     }
   }
 
-  // The writers expected to return are counted by LSNs, which the truncation has changed.
   @Override
   public void resume() {
-    expectedLsn = 0;
-    reunion.end();
+    window.end();
     leading.set(false);
     if (hasWork()) {
       committer.signal();
@@ -328,7 +347,7 @@ final class GroupCommit implements CommitPolicy {
 
   @Override
   public void close() {
-    reunion.end();
+    window.end();
     delay.end();
     committer.close();
   }

@@ -35,8 +35,7 @@ final class GroupDelay {
   private long dueLsn; // records up to here are no longer held back
   private long newestLsn; // of the commits so far
   private long oldestNs; // arrival of the oldest commit that no group has taken
-  private long arrivedCommits;
-  private long servedCommits;
+  private final WaitingCommits waiting = new WaitingCommits();
   private boolean lastHadSiblings; // when the last sync ended
   private long lastBeginNs;
   private long lastEndNs;
@@ -57,23 +56,28 @@ final class GroupDelay {
   }
 
   /** The present delay; 0 for none. */
-  long delayNs() {
+  private long delayNs() {
     return trials == null ? fixedNs : trials.delayNs();
   }
 
-  /** Notes commits that are about to wait for a record, before the policy can see them. */
+  /**
+   * Notes commits that are about to wait for a record, before the policy can see them. Several are
+   * taken to be those of the last records.
+   */
   void commitsArrived(long lsn, Level level, int commits) {
     if (!isSet() || level != Level.SYNCED) {
       return;
     }
+    boolean first;
     synchronized (this) {
-      if (newestLsn <= progress.durableLsn()) {
-        servedCommits = arrivedCommits;
+      long durableLsn = progress.durableLsn();
+      first = waiting.countAbove(durableLsn) == 0;
+      for (long each = Math.max(lsn - commits, durableLsn) + 1; each <= lsn; each++) {
+        waiting.add(each);
       }
-      arrivedCommits += commits;
       awaited(lsn);
     }
-    if (sleeper != null && isFull()) {
+    if (sleeper != null && (first || isFull())) { // a group without commits is always held
       wake();
     }
   }
@@ -109,6 +113,7 @@ final class GroupDelay {
   synchronized void truncated() {
     dueLsn = 0;
     newestLsn = 0;
+    waiting.removeUpTo(Long.MAX_VALUE);
   }
 
   /** Makes the thread in {@link #pass} check its conditions again. */
@@ -138,20 +143,17 @@ final class GroupDelay {
   }
 
   private synchronized long leftNs() {
-    boolean wanted = !progress.waiters().isEmpty() || progress.completions().awaits(Level.SYNCED);
     boolean ending = progress.isClosing() || !progress.isWorking();
     if (dueLsn > takenLsn() || progress.appendedLsn() <= takenLsn() || isFull() || ending) {
       return 0;
     }
     if (!isCollecting()) {
-      if (!wanted) {
-        return 0; // the group is only for waits below SYNCED
-      }
-      awaited(progress.appendedLsn()); // a listener has appended, and is about to commit
+      awaited(progress.appendedLsn()); // for a wait below SYNCED, or a commit that is about to come
     }
     long nowNs = System.nanoTime();
     long leftNs = delayNs() - (nowNs - oldestNs);
-    if (waitingAbove(progress.durableLsn()) >= siblings) {
+    int commits = waiting.countAbove(progress.durableLsn());
+    if (commits >= siblings || commits == 0) {
       return leftNs;
     }
     return lastHadSiblings ? Math.min(leftNs, RETURN_NS - (nowNs - lastEndNs)) : 0;
@@ -174,17 +176,16 @@ final class GroupDelay {
     }
     // A stall of the last sync may have stopped the writers too, and then no commit came meanwhile.
     boolean busy = lastBeginNs != 0 && fromNs - lastEndNs < lastEndNs - lastBeginNs;
-    Begun group =
-        new Begun(busy ? lastBeginNs : fromNs, nowNs, progress.durableLsn(), arrivedCommits);
+    Begun group = new Begun(busy ? lastBeginNs : fromNs, nowNs, progress.durableLsn());
     lastBeginNs = nowNs;
     return group;
   }
 
   /**
-   * A group that took the commits from {@code fromNs} on, and began at {@code atNs}. The other
-   * components are the log's state at that time.
+   * A group that took the commits from {@code fromNs} on, and began at {@code atNs}, when the log
+   * was durable up to {@code durableLsn}.
    */
-  record Begun(long fromNs, long atNs, long durableLsn, long arrivedCommits) {}
+  record Begun(long fromNs, long atNs, long durableLsn) {}
 
   /** Notes that a group's sync has ended. Must be called before its commits are acknowledged. */
   void synced(Begun group) {
@@ -193,9 +194,9 @@ final class GroupDelay {
     }
     long nowNs = System.nanoTime();
     synchronized (this) {
-      lastHadSiblings = waitingAbove(group.durableLsn) >= siblings;
+      lastHadSiblings = waiting.countAbove(group.durableLsn) >= siblings;
       lastEndNs = nowNs;
-      servedCommits = Math.max(servedCommits, group.arrivedCommits);
+      waiting.removeUpTo(group.durableLsn);
     }
     if (trials != null) {
       trials.synced(group.fromNs, group.atNs, nowNs);
@@ -204,10 +205,5 @@ final class GroupDelay {
 
   private boolean isFull() {
     return ring.pendingBytes() + ring.oversizedBytes() >= capBytes;
-  }
-
-  /** Several waits for one record count once. */
-  private long waitingAbove(long lsn) {
-    return Math.clamp(progress.appendedLsn() - lsn, 0, arrivedCommits - servedCommits);
   }
 }

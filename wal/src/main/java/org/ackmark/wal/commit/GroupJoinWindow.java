@@ -4,9 +4,10 @@ package org.ackmark.wal.commit;
  * A short wait between two group commits. It gives the writers whose records were just acknowledged
  * time to submit new records and join the next group. If the writers are blocking threads, the last
  * thread to submit a record writes and syncs the next group. If the writers use listeners, the wait
- * ends when all listeners have been called. If some writers have not submitted a record by the
- * deadline, the background committer thread writes and syncs the group. The committer polls for the
- * deadline, so that it does not have to be woken for every group.
+ * ends when all listeners have been called; if those hand their work to another thread, the
+ * committer spins until it is done. If some writers have not submitted a record by the deadline,
+ * the background committer thread writes and syncs the group. The committer polls for the deadline,
+ * so that it does not have to be woken for every group.
  *
  * <p>The thread that performed the sync starts the wait by opening the window. Any thread may close
  * it or read its state.
@@ -32,20 +33,20 @@ final class GroupJoinWindow {
   private static final long RELIABLE_POLL_INTERVAL_NS = 1_000_000;
 
   private volatile int completeInARow;
-  private volatile long expectedLsn; // 0: not waiting
+  private volatile long expectedCount; // 0: not waiting
   private volatile long deadlineNs;
   private volatile boolean watched;
   private volatile boolean relaxed;
 
-  /** Waits for {@code expectedLsn} to be appended, until {@code deadline}. */
-  void begin(long lsn, long deadline) {
+  /** Waits until the log has had {@code count} commits in all, at most until {@code deadline}. */
+  void begin(long count, long deadline) {
     deadlineNs = deadline;
-    expectedLsn = lsn;
+    expectedCount = count;
   }
 
   void end() {
-    if (expectedLsn != 0) {
-      expectedLsn = 0;
+    if (expectedCount != 0) {
+      expectedCount = 0;
     }
   }
 
@@ -59,17 +60,17 @@ final class GroupJoinWindow {
   }
 
   boolean isOpen() {
-    return expectedLsn != 0;
+    return expectedCount != 0;
   }
 
   /** Whether all writers have returned. */
-  boolean isComplete(long appendedLsn) {
-    return appendedLsn >= expectedLsn;
+  boolean isComplete(long count) {
+    return count >= expectedCount;
   }
 
   /** Whether the log is waiting and the deadline has not passed. */
   boolean isAwaited() {
-    return expectedLsn != 0 && System.nanoTime() - deadlineNs < 0;
+    return expectedCount != 0 && System.nanoTime() - deadlineNs < 0;
   }
 
   /** Whether the committer will check the deadline in time; if not, it must be signalled. */

@@ -205,6 +205,7 @@ final class PipelinedGroup implements CommitPolicy {
     }
     if (moved) {
       progress.announce();
+      delay.wake(); // the next group may have too few siblings now
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
+import org.ackmark.wal.commit.ReturningWriters;
 import org.ackmark.wal.io.Joining;
 
 /**
@@ -22,9 +23,9 @@ import org.ackmark.wal.io.Joining;
  *
  * <p>The committer uses the same waiting strategy as Ackmark's {@code group} log variant. It spins
  * before it sleeps. After acknowledging a group, it waits for that group's writers to submit their
- * next records, for at most the time that the last write took. Without this wait, the writers would
- * split into two alternating groups. The committer skips these waits if several recent waits
- * brought no new records.
+ * next records, for at most the time that the last write took, or 1 ms. Without this wait, the
+ * writers would split into two alternating groups. It waits only for {@linkplain ReturningWriters
+ * writers that do come back}.
  *
  * <p>Listeners run on the leader's thread. They may append and add listeners, but a call that would
  * wait for a later group, and {@link #close}, throw {@link IllegalStateException} there. A record
@@ -60,7 +61,7 @@ public final class GroupedLog implements AckTrackingLog {
      */
     void write(RecordGroup group) throws Exception;
 
-    /** Visits every record, as {@link ForeignLog#replay} does. */
+    /** Visits every record, as {@link ForeignLog#replay} does; throws if it is closed and can't. */
     void replay(RecordVisitor visitor) throws Exception;
 
     /**
@@ -77,8 +78,8 @@ public final class GroupedLog implements AckTrackingLog {
     }
 
     /**
-     * The last call. Unlike {@link #write}, it runs without this object's monitor, so it may wait
-     * for a thread that needs the monitor.
+     * Ends all writing; called again only if it has thrown. Unlike {@link #write}, it runs without
+     * this object's monitor, so it may wait for a thread that needs the monitor.
      */
     @Override
     void close() throws IOException;
@@ -93,18 +94,18 @@ public final class GroupedLog implements AckTrackingLog {
   }
 
   private final Store store;
+  private final StoreGate gate;
   private final AckTracker receipts;
   private final AtomicReference<Turn> turn = new AtomicReference<>(Turn.NOBODY);
   private final Thread committer;
   private RecordGroup filling = new RecordGroup(); // guarded by this
   private volatile boolean closed;
-  private boolean storeClosed; // guarded by the store
   private volatile Thread visiting; // calls a replay's visitor; written under the store's monitor
   private volatile boolean listened; // the last writer added a listener, and did not block
-  private final WaitHistory idleSpins = new WaitHistory(); // used by the committer, like the next
-  private final WaitHistory waitsForWriters = new WaitHistory();
+  private final WaitHistory idleSpins = new WaitHistory(); // used by the committer
 
   // The thread that has the turn writes these.
+  private final ReturningWriters writers = new ReturningWriters();
   private RecordGroup spare = new RecordGroup();
   private volatile long takenToken; // the last one that is no longer in filling
   private volatile long expectedToken; // the last one once the acknowledged writers have returned
@@ -114,6 +115,7 @@ public final class GroupedLog implements AckTrackingLog {
   /** Takes ownership of the store, which is closed with this log. */
   public GroupedLog(Store store) {
     this.store = store;
+    this.gate = new StoreGate(store);
     this.receipts = new AckTracker(store.records());
     this.takenToken = store.records();
     this.committer = Thread.ofPlatform().daemon().name("group-commit").unstarted(this::work);
@@ -235,7 +237,7 @@ public final class GroupedLog implements AckTrackingLog {
 
   /** Does not spin for threads that have blocked: they need this CPU to come back. */
   private void awaitWriters() {
-    if (allReturned() || deadlineNs - System.nanoTime() <= 0 || !waitsForWriters.isWorthTrying()) {
+    if (allReturned() || deadlineNs - System.nanoTime() <= 0) {
       return;
     }
     if (!listened || !spin(this::allReturned)) {
@@ -243,7 +245,6 @@ public final class GroupedLog implements AckTrackingLog {
         LockSupport.parkNanos(this, deadlineNs - System.nanoTime());
       }
     }
-    waitsForWriters.ended(turn.get() != Turn.OFFERED || allReturned());
   }
 
   private boolean allReturned() {
@@ -254,19 +255,23 @@ public final class GroupedLog implements AckTrackingLog {
   private void commit() {
     RecordGroup group = takeGroup();
     long startNs = System.nanoTime();
-    write(group);
-    long writeNs = System.nanoTime() - startNs;
     long last = takenToken;
+    writers.groupBegins(last, startNs);
+    write(group);
+    long endNs = System.nanoTime();
+    writers.groupSynced(receipts.lastToken(), endNs);
     expectedToken = receipts.lastToken() + group.size();
+    boolean several = expectedToken - last > 1;
+    long waitNs = several && writers.doReturn() ? writers.beginWait(endNs - startNs) : 0;
     acknowledging = Thread.currentThread();
     for (long token = last - group.size() + 1; token <= last; token++) {
       receipts.acknowledge(token); // no effect after a failure
     }
     acknowledging = null;
-    deadlineNs = System.nanoTime() + Math.min(writeNs, MAX_WAIT_NS);
+    deadlineNs = System.nanoTime() + Math.min(waitNs, MAX_WAIT_NS);
     group.clear();
     spare = group;
-    if (expectedToken - last > 1) {
+    if (several) {
       turn.set(Turn.OFFERED);
       LockSupport.unpark(committer);
     } else {
@@ -285,32 +290,11 @@ public final class GroupedLog implements AckTrackingLog {
   private void write(RecordGroup group) {
     try {
       if (group.size() > 0 && receipts.isPending(takenToken)) { // nothing follows a failure
-        callStore(() -> store.write(group));
+        gate.change(() -> store.write(group));
       }
     } catch (Exception | Error e) {
       acknowledging = Thread.currentThread(); // the failure calls listeners too
       receipts.fail(e instanceof IOException known ? known : new IOException(e.toString(), e));
-    }
-  }
-
-  private void callStore(LibraryCall call) throws Exception {
-    synchronized (store) {
-      if (storeClosed) {
-        throw new IOException("the log is closed");
-      }
-      callUninterrupted(call);
-    }
-  }
-
-  /** One caller's interrupt must not close a channel that all callers need. */
-  private static void callUninterrupted(LibraryCall call) throws Exception {
-    boolean interrupted = Thread.interrupted();
-    try {
-      call.run();
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 
@@ -326,7 +310,7 @@ public final class GroupedLog implements AckTrackingLog {
       if (receipts.isPending(last)) {
         await(last);
       }
-      callStore(() -> visit(visitor));
+      gate.read(() -> visit(visitor));
     });
   }
 
@@ -342,7 +326,7 @@ public final class GroupedLog implements AckTrackingLog {
 
   @Override
   public void removeBefore(long token) throws IOException {
-    LibraryCall.attempt(() -> callStore(() -> store.removeBefore(token)));
+    LibraryCall.attempt(() -> gate.change(() -> store.removeBefore(token)));
   }
 
   @Override
@@ -351,7 +335,9 @@ public final class GroupedLog implements AckTrackingLog {
   }
 
   /**
-   * {@inheritDoc} A second call returns without waiting for the store to close.
+   * {@inheritDoc} If the store's {@code close} throws, the next call tries again. A concurrent call
+   * waits for the first. It gives up and returns if the store's {@code close} has been waiting for
+   * another thread for 5 s, because that thread may be the caller.
    *
    * @throws IllegalStateException when a listener or a replay's visitor calls it
    */
@@ -369,12 +355,6 @@ public final class GroupedLog implements AckTrackingLog {
     }
     LockSupport.unpark(committer);
     Joining.uninterruptibly(committer);
-    synchronized (store) { // waits for a call in progress
-      if (storeClosed) {
-        return;
-      }
-      storeClosed = true;
-    }
-    LibraryCall.attempt(() -> callUninterrupted(store::close));
+    gate.close();
   }
 }

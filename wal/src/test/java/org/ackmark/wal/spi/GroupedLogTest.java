@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.wal.RecordVisitor;
 import org.junit.jupiter.api.Test;
@@ -244,5 +245,55 @@ class GroupedLogTest {
         };
     log.close();
     assertEquals(1, closing.calls.get());
+  }
+
+  @Test
+  void shouldCloseTheStoreAgainOnlyIfItsCloseHasFailed() throws Exception {
+    Closing closing = new Closing();
+    closing.step =
+        () -> {
+          throw new IOException("no space left");
+        };
+    GroupedLog log = new GroupedLog(closing);
+    assertThrows(IOException.class, log::close);
+    closing.step = () -> {};
+
+    log.close();
+    log.close();
+    assertEquals(2, closing.calls.get());
+  }
+
+  @Test
+  void shouldNotReportASecondCloseBeforeTheStoreIsClosed() throws Exception {
+    Closing closing = new Closing();
+    GroupedLog log = new GroupedLog(closing);
+    FutureTask<?> second =
+        new FutureTask<>(() -> {
+          log.close();
+          return null;
+        });
+    closing.step =
+        () -> {
+          Thread.ofPlatform().daemon().start(second);
+          assertThrows(TimeoutException.class, () -> second.get(100, TimeUnit.MILLISECONDS));
+        };
+    log.close();
+
+    second.get(20, TimeUnit.SECONDS);
+    assertEquals(1, closing.calls.get());
+  }
+
+  @Test
+  void shouldLetAClosedStoreReplayButNotRemove() throws Exception {
+    Closing closing = new Closing();
+    closing.step = () -> {};
+    GroupedLog log = new GroupedLog(closing);
+    log.close();
+
+    log.replay((_, _) -> {});
+    assertEquals(2, closing.calls.get());
+    assertEquals(
+        "the log is closed",
+        assertThrows(IOException.class, () -> log.removeBefore(1)).getMessage());
   }
 }
