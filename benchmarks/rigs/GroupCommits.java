@@ -15,8 +15,9 @@ import org.ackmark.wal.WalOptions;
  * <p>DIR must not exist. A LOAD is {@code random:RATE} or {@code even:RATE} for an open loop of RATE
  * requests a second, whose response time counts from when they were due, or {@code closed:WRITERS}.
  * Each request commits 1 KiB. The logs are interleaved in one JVM, with each kind of caller. Exits
- * with 1 if {@code group} is clearly slower: if its p50 or p99 is over 1.1 times that of the plain
- * log, or its throughput is under 0.95 times that of another log, by more than the noise.
+ * with 1 if {@code group} is slower: if its p50 or p99 is over 1.1 times that of the plain
+ * log, or its throughput is under 0.95 times that of another log. Exits with 3 if a ratio
+ * is beyond such a limit, but its 95 % interval is not; more rounds then decide.
  *
  * <p>System properties: {@code against} (the wal jar of another build), {@code variant}, {@code
  * callers}, and {@code rounds} and {@code turnMs} (how often and how long each log is measured).
@@ -26,6 +27,8 @@ public final class GroupCommits {
   private static final int ROUNDS = Integer.getInteger("rounds", 8);
   private static final long TURN_NS = Long.getLong("turnMs", 1000) * 1_000_000;
   private static final int WARM_UP_ROUNDS = 2;
+  private static final int COMPILING_TURNS = 3;
+  private static final int COMPILING_RATE = 15_000;
   private static final int RECORD_BYTES = 1024;
   private static final int RESAMPLES = 400;
   private static final double MAX_LATENCY = 1.1;
@@ -37,6 +40,10 @@ public final class GroupCommits {
     VIRTUAL,
     CALLBACKS,
     EVENT_LOOP;
+
+    static Caller named(String name) {
+      return valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
 
     boolean blocks() {
       return this == PLATFORM || this == VIRTUAL;
@@ -193,44 +200,61 @@ public final class GroupCommits {
     if (System.getProperty("against") != null) {
       builds.add(new Build(Path.of(System.getProperty("against")).toRealPath().toUri().toURL()));
     }
-    boolean passed = true;
-    for (String load : List.of(words).subList(1, words.length)) {
-      for (String caller : System.getProperty("callers", "platform,virtual,callbacks,event-loop").split(",")) {
-        List<Log> logs = new ArrayList<>(List.of(new PlainLog(directory.resolve("plain"))));
-        for (Build build : builds) {
-          logs.add(build.open(directory.resolve("log" + logs.size())));
+    String[] callers = System.getProperty("callers", "platform,virtual,callbacks,event-loop").split(",");
+    for (String caller : callers) { // at a low rate, the JIT compiler would work beside every turn
+      for (Log log : open(directory, builds)) {
+        for (int turn = 0; turn < COMPILING_TURNS; turn++) {
+          openLoop(log, Caller.named(caller), arrivalsNs("random", COMPILING_RATE, turn));
+          log.clean(0);
         }
+        log.close();
+      }
+    }
+    Set<Verdict> verdicts = EnumSet.noneOf(Verdict.class);
+    for (String load : List.of(words).subList(1, words.length)) {
+      for (String caller : callers) {
+        List<Log> logs = open(directory, builds);
         System.out.printf("%-12s %-10s", load, caller);
-        passed &= compare(logs, load.split(":"), Caller.valueOf(caller.toUpperCase(Locale.ROOT).replace('-', '_')));
+        verdicts.add(compare(logs, load.split(":"), Caller.named(caller)));
         for (Log log : logs) {
           log.close();
         }
       }
     }
-    System.exit(passed ? 0 : 1);
+    System.exit(verdicts.contains(Verdict.SLOWER) ? 1 : verdicts.contains(Verdict.INCONCLUSIVE) ? 3 : 0);
   }
 
-  /** The logs are the plain one, this build's, and perhaps the other build's. */
-  private static boolean compare(List<Log> logs, String[] load, Caller caller) throws Exception {
+  /** Returns the plain log, this build's, and perhaps the other build's. */
+  private static List<Log> open(Path directory, List<Build> builds) throws Exception {
+    List<Log> logs = new ArrayList<>(List.of(new PlainLog(directory.resolve("plain"))));
+    for (Build build : builds) {
+      logs.add(build.open(directory.resolve("log" + logs.size())));
+    }
+    return logs;
+  }
+
+  private static Verdict compare(List<Log> logs, String[] load, Caller caller) throws Exception {
     int size = Integer.parseInt(load[1]);
-    boolean passed = true;
+    SortedSet<Verdict> verdicts = new TreeSet<>();
     if (load[0].equals("closed")) {
       long[][][] turns = interleave(logs, (log, _) -> closedLoop(log, caller, size));
       System.out.printf(" %,9d/s", percentile(turns[1], IntStream.range(0, ROUNDS).toArray(), 50));
-      passed &= printRatio("of plain", turns[1], turns[0], 50).high >= MIN_THROUGHPUT;
-      passed &= logs.size() < 3 || printRatio("of the other", turns[1], turns[2], 50).high >= MIN_THROUGHPUT;
+      verdicts.add(printRatio("of plain", turns[1], turns[0], 50).atLeast(MIN_THROUGHPUT));
+      if (logs.size() == 3) {
+        verdicts.add(printRatio("of the other", turns[1], turns[2], 50).atLeast(MIN_THROUGHPUT));
+      }
     } else {
       long[][][] turns = interleave(logs, (log, round) -> openLoop(log, caller, arrivalsNs(load[0], size, round)));
       for (int percent : new int[] {50, 99}) {
         System.out.printf(" p%d %5.2f ms", percent, percentile(turns[1], IntStream.range(0, ROUNDS).toArray(), percent) / 1e6);
-        passed &= printRatio("of plain", turns[1], turns[0], percent).low <= MAX_LATENCY;
+        verdicts.add(printRatio("of plain", turns[1], turns[0], percent).atMost(MAX_LATENCY));
         if (logs.size() == 3) {
           printRatio("the other", turns[2], turns[0], percent);
         }
       }
     }
-    System.out.println(passed ? "" : " SLOWER");
-    return passed;
+    System.out.println(verdicts.last() == Verdict.PASSED ? "" : " " + verdicts.last());
+    return verdicts.last();
   }
 
   private static long[][][] interleave(List<Log> logs, Turn turn) throws Exception {
@@ -246,16 +270,31 @@ public final class GroupCommits {
     return turns;
   }
 
-  record Interval(double low, double high) {}
+  enum Verdict {
+    PASSED,
+    INCONCLUSIVE,
+    SLOWER
+  }
+
+  record Ratio(double estimate, double low, double high) {
+    Verdict atMost(double limit) {
+      return estimate <= limit ? Verdict.PASSED : low <= limit ? Verdict.INCONCLUSIVE : Verdict.SLOWER;
+    }
+
+    Verdict atLeast(double limit) {
+      return new Ratio(-estimate, -high, -low).atMost(-limit);
+    }
+  }
 
   /** Prints the ratio of a percentile over all turns, with a 95 % interval from resampled rounds. */
-  private static Interval printRatio(String name, long[][] turns, long[][] others, int percent) {
+  private static Ratio printRatio(String name, long[][] turns, long[][] others, int percent) {
     ToDoubleFunction<int[]> ratio = rounds -> (double) percentile(turns, rounds, percent) / percentile(others, rounds, percent);
     SplittableRandom random = new SplittableRandom(1);
     double[] resampled = Stream.generate(() -> random.ints(ROUNDS, 0, ROUNDS).toArray()).limit(RESAMPLES).mapToDouble(ratio).sorted().toArray();
-    Interval interval = new Interval(resampled[RESAMPLES / 40], resampled[RESAMPLES - 1 - RESAMPLES / 40]);
-    System.out.printf("  %s %.2f (%.2f-%.2f)", name, ratio.applyAsDouble(IntStream.range(0, ROUNDS).toArray()), interval.low, interval.high);
-    return interval;
+    double estimate = ratio.applyAsDouble(IntStream.range(0, ROUNDS).toArray());
+    Ratio found = new Ratio(estimate, resampled[RESAMPLES / 40], resampled[RESAMPLES - 1 - RESAMPLES / 40]);
+    System.out.printf("  %s %.2f (%.2f-%.2f)", name, estimate, found.low, found.high);
+    return found;
   }
 
   private static long percentile(long[][] turns, int[] rounds, int percent) {

@@ -2,7 +2,7 @@
 """Runs GroupCommits.java on the emulated disks of limits.py: `group` beside a plain group commit.
 
 On each disk, requests arrive at random at a light, a middling and a heavy rate, and then writers commit in a closed
-loop. Exits with 1 if `group` is slower in any row. Needs a built checkout and what limits.py needs, and takes about
+loop. Exits as that program does. Needs a built checkout and what limits.py needs, and takes about
 40 minutes. Words that begin with -D are passed on; see GroupCommits.java.
 """
 import argparse
@@ -26,7 +26,7 @@ def main() -> int:
     root = RIGS.parents[1]
     java = [call(ACKMARK, "--java-home") + "/bin/java", f"@{root}/jvm.options", "-Xms1g", "-Xmx1g",
             *("-D" + it for it in options.properties), "-cp", f"{root}/benchmarks/target/launcher/lib/*"]
-    worst = 0
+    codes = set()
     with tempfile.TemporaryDirectory() as folder:
         emulator = build_emulator(Path(folder))
         for sync_ms in options.sync_ms:
@@ -34,9 +34,8 @@ def main() -> int:
                                       *(f"closed:{it}" for it in WRITERS)]
             print(f"A sync takes {sync_ms:g} ms", flush=True)
             with disk(Machine(sync_us=round(sync_ms * 1000)), emulator) as data:
-                code = subprocess.run([*java, str(RIGS / "GroupCommits.java"), str(data), *loads]).returncode
-            worst = max(worst, abs(code))
-    return worst
+                codes.add(subprocess.run([*java, str(RIGS / "GroupCommits.java"), str(data), *loads]).returncode)
+    return min(codes - {0}, default=0)
 
 
 if __name__ == "__main__":

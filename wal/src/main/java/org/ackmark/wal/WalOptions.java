@@ -36,6 +36,9 @@ import org.ackmark.wal.format.SegmentHeader;
  *       Where each write is a sync, a wait for {@code WRITTEN} ends it.
  * </ol>
  *
+ * <p>Before a record reaches the replicas, their leader may hold it for up to 3 ms, to send it with
+ * those of other virtual threads.
+ *
  * @param variant commit policy and file method
  * @param segmentBytes size of a segment file; a larger record gets a larger segment (default: 64
  *     MiB)

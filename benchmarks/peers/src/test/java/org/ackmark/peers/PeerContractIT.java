@@ -2,6 +2,7 @@ package org.ackmark.peers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.ackmark.peers.rocksdb.RocksProvider;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.spi.ForeignLog;
@@ -105,6 +107,13 @@ class PeerContractIT {
         assertEquals(expected, replayed(log));
       }
     }
+  }
+
+  @Test
+  void shouldNotCrashTheJvmWhenAClosedRocksDbIsReplayed() throws Exception {
+    ForeignLog log = new RocksProvider().open(folder);
+    log.close();
+    assertThrows(IOException.class, () -> log.replay((_, _) -> {}));
   }
 
   @ParameterizedTest

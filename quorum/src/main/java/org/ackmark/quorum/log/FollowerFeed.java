@@ -194,7 +194,12 @@ final class FollowerFeed {
       long lsn = Math.min(lead.wanted.lsnAt(level), sentLsn);
       // The reply to a higher level will do, unless it comes only after a group delay.
       long askedLsn = lead.commits.isEnabled() ? asked.lsnAt(level) : asked.lsnFrom(level);
-      boolean mayAsk = level != Level.RECEIVED || lead.commits.isEnabled();
+      boolean mayAsk =
+          switch (level) {
+            case RECEIVED -> lead.commits.isEnabled();
+            case WRITTEN -> true;
+            case SYNCED -> lead.wanted.lsnAt(level) <= sentLsn; // or the rest will bring it
+          };
       if (mayAsk && lsn > askedLsn && lsn > standing.lsnAt(level)) {
         return send(Records.noneAfter(lsn), level);
       }

@@ -144,9 +144,9 @@ final class LeaderStart {
       progressed();
     }
     noteSyncing();
-    long syncedForNs =
-        Math.clamp(
-            syncingNs - progressNs, 0, (cluster.timeoutsPerSync() - 1) * cluster.timeoutNs());
+    long extraNs =
+        (cluster.timeoutsPerSync() - 1) * Math.min(cluster.timeoutNs(), Long.MAX_VALUE / 64);
+    long syncedForNs = Math.clamp(syncingNs - progressNs, 0, extraNs);
     long leftNs = progressNs + syncedForNs + cluster.timeoutNs() - cluster.timer().nowNs();
     long timeouts = 1 + syncedForNs / cluster.timeoutNs();
     if (leftNs > 0) {

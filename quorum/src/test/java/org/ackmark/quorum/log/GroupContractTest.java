@@ -1,20 +1,24 @@
 package org.ackmark.quorum.log;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import org.ackmark.quorum.Quorum;
@@ -28,6 +32,7 @@ import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.LogOpener;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -119,6 +124,36 @@ class GroupContractTest {
     }
   }
 
+  /** Siblings that have just been acknowledged hold a group only for 10 ms, which is no hang. */
+  @ParameterizedTest
+  @EnumSource(names = {"GROUP", "GROUP_DIRECT"})
+  void shouldNotCountAWriterAgainThatReturnsDuringAnotherSync(Variant variant) throws Exception {
+    Schedule schedule =
+        new Schedule(
+            1, variant, 1, 1, false, HOUR_NS, 5, 4, Caller.PLATFORM, Wait.SYNCED, 3, 300_000);
+    try (Run run = new Run(schedule)) {
+      AtomicBoolean counted = new AtomicBoolean();
+      Object delay = field(field(run.log, "core"), "delay");
+      SimDisk disk = (SimDisk) run.disks.firstEntry().getValue();
+      disk.hook(_ -> {
+        counted.compareAndSet(false, (Boolean) field(delay, "lastHadSiblings"));
+        LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(1_000_000));
+      });
+      run.commit(200);
+      assertFalse(counted.get(), "four writers were taken for five");
+    }
+  }
+
+  private static Object field(Object owner, String name) {
+    try {
+      Field field = owner.getClass().getDeclaredField(name);
+      field.setAccessible(true);
+      return field.get(owner);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(name, e);
+    }
+  }
+
   @ParameterizedTest
   @MethodSource("seeds")
   void shouldNotHoldAWaitForTheWrite(long seed) throws Exception {
@@ -173,6 +208,7 @@ class GroupContractTest {
     private final Schedule schedule;
     private final LocalLogs cluster = LocalLogs.ofStore();
     private final List<Wal> copies = new ArrayList<>();
+    private final NavigableMap<NodeId, Disk> disks = new TreeMap<>();
     private final Wal log;
 
     Run(Schedule schedule) throws IOException {
@@ -187,7 +223,6 @@ class GroupContractTest {
             copies.add(LogOpener.of(options).open(disk, durableLsn));
             return copies.getLast();
           };
-      Map<NodeId, Disk> disks = new TreeMap<>();
       for (int i = 0; i < schedule.replicas; i++) {
         disks.put(new NodeId(i, "node" + i), new SimDisk("disk" + i));
       }
@@ -200,7 +235,7 @@ class GroupContractTest {
               ? each
               : (schedule.bursts ? cluster.inBursts() : cluster)
                   .opener(disks, each, quorum, patient);
-      log = opener.open(disks.values().iterator().next(), 0);
+      log = opener.open(disks.firstEntry().getValue(), 0);
     }
 
     long[] syncs() {

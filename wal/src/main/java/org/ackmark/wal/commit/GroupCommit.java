@@ -55,6 +55,7 @@ final class GroupCommit implements CommitPolicy {
   private volatile boolean
       wokeThreads; // with the last group; they need the processors to come back
   private volatile boolean inline; // whether listeners add the next listeners
+  private volatile boolean awaitsWriters; // otherwise the window is only for calling listeners
   private volatile boolean spins; // whether the committer waits out the window awake
 
   GroupCommit(LogCore core) {
@@ -150,9 +151,13 @@ final class GroupCommit implements CommitPolicy {
 
   /** Runs on the completion thread, which is running and has no more listeners to call. */
   private void leadAfterListeners() {
-    boolean may = inline && window.isOpen() && progress.completions().awaitsOnly(Level.SYNCED);
-    if (!may || !isWanted()) {
-      alertCommitter(); // it leads instead
+    if (!window.isOpen() || !listenersMayLead() || !isWanted()) {
+      if (window.isOpen() && !awaitsWriters && !progress.completions().isReady()) {
+        window.end();
+        callCommitter();
+      } else {
+        alertCommitter(); // it leads instead
+      }
       return;
     }
     if (!takeLeadUnlessDelayed()) {
@@ -160,7 +165,7 @@ final class GroupCommit implements CommitPolicy {
       return;
     }
     try {
-      boolean leads = !writers.areAwaited() || window.isComplete(commits.get());
+      boolean leads = !awaitsWriters || window.isComplete(commits.get());
       if (leads && window.isAwaited() && progress.waiters().isEmpty()) {
         window.relax(); // only a listener that blocks keeps this thread from coming here again
       } else {
@@ -179,6 +184,11 @@ final class GroupCommit implements CommitPolicy {
     if (hasWork()) { // for commits that arrived meanwhile and could not lead
       committer.signal();
     }
+  }
+
+  /** A listener for a lower level would have to wait while the completion thread syncs. */
+  private boolean listenersMayLead() {
+    return inline && progress.completions().awaitsOnly(Level.SYNCED);
   }
 
   private void alertCommitter() {
@@ -233,10 +243,11 @@ final class GroupCommit implements CommitPolicy {
       // The next batch may not come before this one is synced.
       waits = linger.lingers() && (blocked || !progress.completions().isBatched());
     }
-    boolean callsListeners = inline && progress.completions().isReady();
+    boolean callsListeners = listenersMayLead() && progress.completions().isReady();
     // Blocked threads need this processor to come back.
     boolean spinsNow = waits && !blocked && !callsListeners;
-    if (spins != spinsNow) {
+    if (awaitsWriters != waits || spins != spinsNow) {
+      awaitsWriters = waits;
       spins = spinsNow;
     }
     if (!waits && !callsListeners) {
@@ -306,7 +317,7 @@ final class GroupCommit implements CommitPolicy {
     if (inline != inlineNow) {
       inline = inlineNow;
     }
-    if (inlineNow && window.isOpen() && !spins) {
+    if (inlineNow && level == Level.SYNCED && window.isOpen() && !spins) {
       return; // the completion thread leads after the other listeners, or the committer does
     }
     if (!spins) {

@@ -36,7 +36,8 @@ final class GroupDelay {
   private long newestLsn; // of the commits so far
   private long oldestNs; // arrival of the oldest commit that no group has taken
   private final WaitingCommits waiting = new WaitingCommits();
-  private boolean lastHadSiblings; // when the last sync ended
+  private boolean hadSiblings; // at some time since the last sync ended
+  private boolean lastHadSiblings; // the same for the time before
   private long lastBeginNs;
   private long lastEndNs;
 
@@ -75,11 +76,17 @@ final class GroupDelay {
       for (long each = Math.max(lsn - commits, durableLsn) + 1; each <= lsn; each++) {
         waiting.add(each);
       }
+      noteSiblings();
       awaited(lsn);
     }
     if (sleeper != null && (first || isFull())) { // a group without commits is always held
       wake();
     }
+  }
+
+  /** Counts only commits that wait together, so that no writer counts twice. */
+  private void noteSiblings() {
+    hadSiblings |= waiting.countAbove(progress.durableLsn()) >= siblings;
   }
 
   private void awaited(long lsn) {
@@ -176,16 +183,14 @@ final class GroupDelay {
     }
     // A stall of the last sync may have stopped the writers too, and then no commit came meanwhile.
     boolean busy = lastBeginNs != 0 && fromNs - lastEndNs < lastEndNs - lastBeginNs;
-    Begun group = new Begun(busy ? lastBeginNs : fromNs, nowNs, progress.durableLsn());
+    Begun group = new Begun(busy ? lastBeginNs : fromNs, nowNs);
+    noteSiblings();
     lastBeginNs = nowNs;
     return group;
   }
 
-  /**
-   * A group that took the commits from {@code fromNs} on, and began at {@code atNs}, when the log
-   * was durable up to {@code durableLsn}.
-   */
-  record Begun(long fromNs, long atNs, long durableLsn) {}
+  /** A group that took the commits from {@code fromNs} on, and began at {@code atNs}. */
+  record Begun(long fromNs, long atNs) {}
 
   /** Notes that a group's sync has ended. Must be called before its commits are acknowledged. */
   void synced(Begun group) {
@@ -194,9 +199,11 @@ final class GroupDelay {
     }
     long nowNs = System.nanoTime();
     synchronized (this) {
-      lastHadSiblings = waiting.countAbove(group.durableLsn) >= siblings;
+      noteSiblings();
+      lastHadSiblings = hadSiblings;
+      hadSiblings = false;
       lastEndNs = nowNs;
-      waiting.removeUpTo(group.durableLsn);
+      waiting.removeUpTo(progress.durableLsn());
     }
     if (trials != null) {
       trials.synced(group.fromNs, group.atNs, nowNs);

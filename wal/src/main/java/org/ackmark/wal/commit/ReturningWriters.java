@@ -59,11 +59,6 @@ public final class ReturningWriters {
     return returnNs == 0 ? syncNs : Math.min(syncNs, (long) (PATIENCE * returnNs));
   }
 
-  /** Whether the next group waits for the writers. */
-  boolean areAwaited() {
-    return limitNs != 0;
-  }
-
   /** Notes that a group is about to be written, when {@code count} commits have arrived in all. */
   public void groupBegins(long count, long nowNs) {
     complete = count >= expectedCount();
@@ -75,7 +70,7 @@ public final class ReturningWriters {
   /** Notes the end of that group's sync. Must be called before its writers are told. */
   public void groupSynced(long count, long nowNs) {
     long duringSync = count - beganCount;
-    if (areAwaited()) {
+    if (limitNs != 0) {
       judge(beganCount - syncedCount, duringSync, beganNs - syncedNs);
     } else if (!doReturn()) {
       syncsUntilTrial =
@@ -91,7 +86,7 @@ public final class ReturningWriters {
     if (duringWait > 2 * duringSync && waitedNs < (complete ? 2 * limitNs : limitNs)) {
       credit = Math.min(credit + 1, MAX_CREDIT);
       pauseSyncs = credit == MAX_CREDIT ? BUSY_SYNCS : pauseSyncs;
-      if (complete) {
+      if (complete || duringSync > 0) { // otherwise a writer has left, and was not late
         returnNs += ((double) waitedNs - returnNs) / (returnNs == 0 ? 1 : 8);
       }
     } else if (credit > 0) {

@@ -15,6 +15,7 @@ final class StoreGate {
 
   private final GroupedLog.Store store;
   private volatile Thread closer; // set under the store's monitor; null unless it is being closed
+  private boolean changeable = true; // guarded by the store
   private volatile boolean closed;
 
   StoreGate(GroupedLog.Store store) {
@@ -23,7 +24,7 @@ final class StoreGate {
 
   void change(LibraryCall call) throws Exception {
     synchronized (store) {
-      refuseIf(closer != null || closed);
+      refuseIf(!changeable);
       callUninterrupted(call);
     }
   }
@@ -63,6 +64,7 @@ final class StoreGate {
         return false;
       }
       closer = Thread.currentThread();
+      changeable = false;
       return true;
     }
   }

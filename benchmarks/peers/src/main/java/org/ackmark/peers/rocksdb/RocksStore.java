@@ -89,6 +89,9 @@ final class RocksStore implements GroupedLog.Store {
 
   @Override
   public void replay(RecordVisitor visitor) throws IOException, RocksDBException {
+    if (!database.isOwningHandle()) { // the native library would crash the JVM
+      throw new IOException("the log is closed");
+    }
     try (RocksIterator records = database.newIterator()) {
       for (records.seekToFirst(); records.isValid(); records.next()) {
         visitor.visit(
