@@ -229,8 +229,7 @@ final class PipelinedGroup implements CommitPolicy {
   /** Called under this lock, before the records above {@code before} are acknowledged. */
   private void chooseDepth(long before, long startNs) {
     long nowNs = System.nanoTime();
-    long waiting = progress.waiters().isEmpty() ? progress.appendedLsn() - before : 1;
-    linger.ended(endedLsn - before, waiting, nowNs - startNs, nowNs);
+    linger.ended(endedLsn - before, progress.appendedLsn() - before, nowNs - startNs, nowNs);
     int next = linger.lingers() ? 1 : groups;
     if (next != allowed) {
       allowed = next;
