@@ -101,6 +101,11 @@ final class Completions {
     return Math.min(listeners.lowestAwaited(level), brief.lowestAwaited(level));
   }
 
+  /** The number of durable records whose listeners are yet to be called. */
+  int countSynced() {
+    return listeners.countSynced() + brief.countSynced();
+  }
+
   boolean awaits(Level level) {
     return listeners.awaits(level) || brief.awaits(level);
   }

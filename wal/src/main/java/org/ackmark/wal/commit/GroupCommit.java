@@ -51,6 +51,7 @@ final class GroupCommit implements CommitPolicy {
   // guarded by leading
   private final ReturningWriters writers = new ReturningWriters();
   private final Linger linger = new Linger(true);
+  private boolean callerLeads;
 
   private volatile boolean
       wokeThreads; // with the last group; they need the processors to come back
@@ -124,9 +125,11 @@ final class GroupCommit implements CommitPolicy {
   private void leadOwn(long lsn) throws IOException {
     boolean together = window.isOpen();
     try {
+      callerLeads = true;
       window.end(together);
       lead(together ? Long.MAX_VALUE : lsn, core.options().groupCapBytes());
     } finally {
+      callerLeads = false;
       leading.set(false);
     }
     progress.announce();
@@ -236,7 +239,7 @@ final class GroupCommit implements CommitPolicy {
     if (wokeThreads != blocked) {
       wokeThreads = blocked;
     }
-    writers.groupSynced(commits.get(), nowNs);
+    writers.groupSynced(commits.get(), countServed(), nowNs);
     boolean waits = false;
     if (writers.doReturn() && (blocked || listened)) {
       linger.ended(acknowledged, blocked ? 1 : progress.appendedLsn() - beforeLsn, syncNs, nowNs);
@@ -266,6 +269,13 @@ final class GroupCommit implements CommitPolicy {
     }
   }
 
+  /** The commits that the sync acknowledges. */
+  private int countServed() {
+    return progress.waiters().countUpTo(progress.durableLsn())
+        + progress.completions().countSynced()
+        + (callerLeads ? 1 : 0);
+  }
+
   /**
    * Waits for more commits, and returns the number of bytes that were written meanwhile. Only the
    * sync is held back: listeners that wait for a write get it, and in the window a large group is
@@ -288,7 +298,7 @@ final class GroupCommit implements CommitPolicy {
       } else if (core.ring().pendingBytes() >= EARLY_WRITE_BYTES) {
         written += core.write(Long.MAX_VALUE, Math.min(EARLY_WRITE_BYTES, capBytes - written));
       } else {
-        Parking.pause();
+        Parking.rest(); // the returning writers may have been woken on this processor
       }
     }
     return written;

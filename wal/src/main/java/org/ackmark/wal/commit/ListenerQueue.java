@@ -153,6 +153,18 @@ public final class ListenerQueue {
     return Long.MAX_VALUE;
   }
 
+  /**
+   * The number of records that have reached the level, and whose listeners are yet to be called.
+   */
+  synchronized int countReached() {
+    int count = size;
+    long fromLsn = reachedLsn.getAsLong() + 1;
+    for (Page page : pagesFrom(fromLsn)) {
+      count -= Long.bitCount(slotsFrom(page, fromLsn));
+    }
+    return count;
+  }
+
   private Collection<Page> pagesFrom(long lsn) {
     return pages.tailMap(lsn & -PAGE_SLOTS).values();
   }

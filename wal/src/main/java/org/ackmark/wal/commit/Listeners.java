@@ -51,6 +51,10 @@ final class Listeners {
     return queue(level).lowestAwaited();
   }
 
+  int countSynced() {
+    return synced.isEmpty() ? 0 : synced.countReached();
+  }
+
   boolean isReached() {
     return !received.isEmpty() || isReached(written) || isReached(synced);
   }

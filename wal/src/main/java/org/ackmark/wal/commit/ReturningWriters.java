@@ -11,7 +11,7 @@ package org.ackmark.wal.commit;
  * and only on a log that is busy without a break. Not thread-safe.
  */
 public final class ReturningWriters {
-  /** Without waiting, every sync of a closed loop ends with commits behind it. */
+  /** In a closed loop, several commits wait at the end of every sync. */
   private static final int BUSY_SYNCS = 8;
 
   /** Under an open load, the trials then delay about one group in a thousand. */
@@ -24,6 +24,9 @@ public final class ReturningWriters {
 
   /** A writer that stays away costs the others only so many times the usual wait. */
   private static final int PATIENCE = 4;
+
+  /** Giving up sooner saves little, and misses a writer whose processor was asleep. */
+  private static final int MAX_PARTS_OF_SYNC = 8;
 
   private int pauseSyncs = BUSY_SYNCS;
   private int syncsUntilTrial = BUSY_SYNCS;
@@ -56,27 +59,32 @@ public final class ReturningWriters {
    */
   public long beginWait(long syncNs) {
     limitNs = syncNs;
-    return returnNs == 0 ? syncNs : Math.min(syncNs, (long) (PATIENCE * returnNs));
+    long patienceNs = returnNs == 0 ? syncNs : (long) (PATIENCE * returnNs);
+    return Math.clamp(patienceNs, syncNs / MAX_PARTS_OF_SYNC, syncNs);
   }
 
   /** Notes that a group is about to be written, when {@code count} commits have arrived in all. */
   public void groupBegins(long count, long nowNs) {
     complete = count >= expectedCount();
-    groupSize = count - beganCount;
     beganCount = count;
     beganNs = nowNs;
   }
 
-  /** Notes the end of that group's sync. Must be called before its writers are told. */
-  public void groupSynced(long count, long nowNs) {
+  /**
+   * Notes the end of that group's sync. Must be called before its writers are told.
+   *
+   * @param served the number of commits that it acknowledges
+   */
+  public void groupSynced(long count, long served, long nowNs) {
     long duringSync = count - beganCount;
     if (limitNs != 0) {
       judge(beganCount - syncedCount, duringSync, beganNs - syncedNs);
     } else if (!doReturn()) {
-      syncsUntilTrial =
-          duringSync > 0 ? syncsUntilTrial - 1 : Math.max(syncsUntilTrial, BUSY_SYNCS);
+      boolean shared = served + duringSync > 1;
+      syncsUntilTrial = shared ? syncsUntilTrial - 1 : Math.max(syncsUntilTrial, BUSY_SYNCS);
     }
     limitNs = 0;
+    groupSize = served;
     syncedCount = count;
     syncedNs = nowNs;
   }

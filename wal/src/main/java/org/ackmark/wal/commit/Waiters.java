@@ -103,6 +103,15 @@ public final class Waiters {
     return count;
   }
 
+  /** The number of threads that wait for {@code lsn} or an earlier record. */
+  int countUpTo(long lsn) {
+    int count = 0;
+    for (Waiter next = newest.get(); next != null; next = next.below) {
+      count += next.lsn <= lsn && next.waits() ? 1 : 0;
+    }
+    return count;
+  }
+
   /**
    * Must be called by one thread at a time, when a group is complete and its sync has not begun.
    * Threads that come later sleep apart, so that the end of this sync does not wake them.

@@ -259,7 +259,7 @@ public final class GroupedLog implements AckTrackingLog {
     writers.groupBegins(last, startNs);
     write(group);
     long endNs = System.nanoTime();
-    writers.groupSynced(receipts.lastToken(), endNs);
+    writers.groupSynced(receipts.lastToken(), group.size(), endNs);
     expectedToken = receipts.lastToken() + group.size();
     boolean several = expectedToken - last > 1;
     long waitNs = several && writers.doReturn() ? writers.beginWait(endNs - startNs) : 0;

@@ -80,7 +80,7 @@ class ReturningWritersTest {
       waiting.clear();
       writers.groupBegins(arrived, nowNs);
       passUntil(nowNs + SYNC_NS, Long.MAX_VALUE);
-      writers.groupSynced(arrived, nowNs);
+      writers.groupSynced(arrived, group.size(), nowNs);
       group.forEach(commit -> responseNs.add(nowNs - commit.atNs));
       group.stream().filter(commit -> commit.returns && writersStay).forEach(_ -> comeBack());
       if (waits == Waits.ALWAYS) {
@@ -162,6 +162,19 @@ class ReturningWritersTest {
       commits[waits == Waits.NEVER ? 0 : 1] = log.commitsPerSync();
     }
     assertTrue(commits[1] > 0.95 * commits[0], () -> commits[1] + " of " + commits[0]);
+  }
+
+  /** The first to return syncs alone, and is back before a thread has been woken for the others. */
+  @Test
+  void shouldTryWaitingThoughEverySecondSyncServesAllWriters() {
+    ReturningWriters writers = new ReturningWriters();
+    for (long count = 0; count < 20; count += 5) {
+      writers.groupBegins(count + 1, 0);
+      writers.groupSynced(count + 4, 1, 0);
+      writers.groupBegins(count + 5, 0);
+      writers.groupSynced(count + 5, 4, 0);
+    }
+    assertTrue(writers.doReturn());
   }
 
   @Test
