@@ -134,21 +134,20 @@ public final class ThirdPartyComparison {
     return pairs.isEmpty();
   }
 
-  /** The interval takes the place of Ackmark's rate, because 80 columns can't hold both. */
   public Columns<?> columns() {
-    Columns<Pair> logs =
+    Columns<Pair> columns =
         Columns.of(pairs)
             .text(
                 "writers",
                 pair -> pair.own.point().writers() + " " + pair.own.point().threadKind().label())
             .text("other", pair -> pair.other.point().variant())
             .number("commits/s", pair -> Quantities.rate(pair.other.perSecond()))
-            .text("Ackmark", pair -> pair.own.point().variant());
-    if (pairs.stream().anyMatch(pair -> pair.ratio().low() != null)) {
-      return logs.number("times", this::times).number("95% CI", pair -> pair.ratio().range());
-    }
-    return logs.number("commits/s", pair -> Quantities.rate(pair.own.perSecond()))
-        .number("times", this::times);
+            .text("Ackmark", pair -> pair.own.point().variant())
+            .number("commits/s", pair -> Quantities.rate(pair.own.perSecond()))
+            .number("times", this::times);
+    return pairs.stream().anyMatch(pair -> pair.ratio().low() != null)
+        ? columns.number("95% CI", pair -> pair.ratio().range())
+        : columns;
   }
 
   private String work() {
