@@ -159,7 +159,7 @@ public class ArchitectureTest {
             "Tiebreak",
             "Finalists", // ranks single windows during a run
             "CostRuns", // pairs the blocks of a row with those of drivers
-            "SeriesReader", // follows the blocks, as the gate does
+            "SeriesReader", // for other metrics than the rate
             "LoadRanking", // the rates of these two are given
             "LoadCurve",
             "OverriddenSettings", // these four show no rate of a closed loop

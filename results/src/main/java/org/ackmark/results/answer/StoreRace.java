@@ -16,6 +16,7 @@ import org.ackmark.results.Metric;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.stats.PairedRatio;
+import org.ackmark.results.stats.RatioFamily;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Throughput;
@@ -197,13 +198,20 @@ public final class StoreRace {
 
   private Optional<String> comparedPuts(Tradeoff own) {
     List<String> ratios = new ArrayList<>();
-    putsOfLargest()
-        .filter(it -> isForeign(it) && it.unchecked() == own.unchecked())
-        .max(BEST)
-        .filter(other -> other.point().guarantee().compareTo(own.point().guarantee()) <= 0)
-        .map(other -> times(own, other) + " those of " + other.point().variant())
+    Optional<Tradeoff> rival =
+        putsOfLargest()
+            .filter(it -> isForeign(it) && it.unchecked() == own.unchecked())
+            .max(BEST)
+            .filter(other -> other.point().guarantee().compareTo(own.point().guarantee()) <= 0);
+    Optional<Tradeoff> log = bareLog(own);
+    RatioFamily family =
+        RatioFamily.toBestOf(
+            (int) (putsOfLargest().count() + log.stream().count()),
+            Stream.concat(rival.stream(), log.stream()).map(own::nearestRatioTo).toList());
+    rival
+        .map(other -> times(own, other, family) + " those of " + other.point().variant())
         .ifPresent(it -> ratios.add(it + ", the fastest other store that was measured"));
-    bareLog(own).ifPresent(log -> ratios.add(times(own, log) + " the commits of its bare log"));
+    log.ifPresent(it -> ratios.add(times(own, it, family) + " the commits of its bare log"));
     String sentence =
         "With %s keys and %s, the store on %s makes %s puts/s: %s."
             .formatted(
@@ -215,9 +223,9 @@ public final class StoreRace {
     return ratios.isEmpty() ? Optional.empty() : Optional.of(sentence);
   }
 
-  private static String times(Tradeoff own, Tradeoff other) {
+  private static String times(Tradeoff own, Tradeoff other, RatioFamily family) {
     PairedRatio ratio = own.nearestRatioTo(other);
-    boolean clear = other.hasReliableRate() && ratio.toldApart() && ratio.blocks() > 1;
+    boolean clear = other.hasReliableRate() && family.differs(ratio);
     return ratio.factor() + (clear ? " times" : " times (not significant)");
   }
 

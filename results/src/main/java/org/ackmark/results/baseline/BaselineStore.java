@@ -44,7 +44,13 @@ import org.ackmark.results.json.JsonReader;
  */
 public final class BaselineStore implements Baselines {
   private static final List<String> COPIED =
-      List.of("run.json", "environment.json", "doctor.json", "probe.json", "observations.jsonl");
+      List.of(
+          "run.json",
+          "environment.json",
+          "doctor.json",
+          "probe.json",
+          "observations.jsonl",
+          "sustained.json");
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,60}");
 

@@ -91,6 +91,11 @@ public final class GateReplay {
         .map(it -> new SeriesNotes(it, labels));
   }
 
+  /** Returns a row's rate as the table of a run shows it; empty for other points and metrics. */
+  public Optional<Double> tableRate(int run, Point point, Metric metric) {
+    return values.tableRate(run, point, metric);
+  }
+
   /** Returns whether any benchmark has a verdict in a run before this one. */
   public boolean hasVerdictBefore(int run) {
     return benchmarks.values().stream()

@@ -4,8 +4,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.ackmark.results.Arm;
 import org.ackmark.results.GateQuestion;
 import org.ackmark.results.Metric;
@@ -14,6 +17,7 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Status;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.summary.Groups;
+import org.ackmark.results.tradeoff.Tradeoffs;
 
 /**
  * Extracts metric values from a set of benchmark runs, for comparison with another set. The values
@@ -24,6 +28,7 @@ final class RunValues {
   private final List<Map<Point, List<Observation>>> runs;
   private final String side;
   private final List<StoredRun> stored;
+  private final Map<Integer, Map<Point, Double>> tableRates = new ConcurrentHashMap<>(); // by run
   private Coverage coverage; // null until it is needed
 
   RunValues(String side, List<StoredRun> runs) {
@@ -71,8 +76,8 @@ final class RunValues {
 
   /** Returns the median over the blocks of each run; NaN for a run without values. */
   double[] byRun(Point point, Metric metric) {
-    return runs.stream()
-        .map(run -> values(run, point, metric))
+    return IntStream.range(0, runs.size())
+        .mapToObj(run -> values(run, point, metric))
         .mapToDouble(values -> values.length == 0 ? Double.NaN : Spread.median(values))
         .toArray();
   }
@@ -89,17 +94,37 @@ final class RunValues {
 
   /** Returns one value for each block of all runs. */
   double[] blocks(Point point, Metric metric) {
-    return runs.stream()
-        .flatMapToDouble(run -> Arrays.stream(values(run, point, metric)))
+    return IntStream.range(0, runs.size())
+        .mapToObj(run -> values(run, point, metric))
+        .flatMapToDouble(Arrays::stream)
         .toArray();
   }
 
-  private static double[] values(Map<Point, List<Observation>> run, Point point, Metric metric) {
-    return run.getOrDefault(point, List.of()).stream()
-        .mapToDouble(observation -> metric.of(observation).orElse(0))
-        .filter(value -> value > 0)
-        .map(Math::log)
-        .toArray();
+  /** Returns a row's rate as the table of a run shows it; empty for other points and metrics. */
+  Optional<Double> tableRate(int run, Point point, Metric metric) {
+    return metric != Metric.COMMITS_PER_SECOND || stored.get(run).fromJmh()
+        ? Optional.empty()
+        : Optional.ofNullable(tableRates.computeIfAbsent(run, this::tableRates).get(point));
+  }
+
+  private Map<Point, Double> tableRates(int run) {
+    return Tradeoffs.lastingRates(stored.get(run).observations(), stored.get(run).path());
+  }
+
+  /** The blocks show how much a rate varies, but only the table knows which rate lasts. */
+  private double[] values(int run, Point point, Metric metric) {
+    double[] logs =
+        runs.get(run).getOrDefault(point, List.of()).stream()
+            .mapToDouble(observation -> metric.of(observation).orElse(0))
+            .filter(value -> value > 0)
+            .map(Math::log)
+            .toArray();
+    double shift =
+        tableRate(run, point, metric)
+            .filter(_ -> logs.length > 0)
+            .map(rate -> Math.log(rate) - Spread.median(logs))
+            .orElse(0.0);
+    return Arrays.stream(logs).map(value -> value + shift).toArray();
   }
 
   private static List<List<Observation>> blocks(StoredRun run) {

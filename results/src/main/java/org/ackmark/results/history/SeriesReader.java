@@ -151,7 +151,10 @@ final class SeriesReader {
         continue;
       }
       List<Observation> used = Summary.used(blocks);
-      OptionalDouble value = value(blocks, used, metric);
+      OptionalDouble value =
+          gate.tableRate(i, point, metric)
+              .map(OptionalDouble::of)
+              .orElseGet(() -> value(blocks, used, metric));
       if (value.isEmpty()) {
         leftOut.accept(
             new LeftOut(

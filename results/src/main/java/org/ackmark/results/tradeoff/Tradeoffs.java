@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Fault;
@@ -20,6 +21,7 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.Zoning;
+import org.ackmark.results.stats.RatioFamily;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.summary.Work;
@@ -37,7 +39,7 @@ public record Tradeoffs(
   private static final double USUAL_RECORD_BYTES = 1024;
 
   /** A smaller gain is worth neither more machines or shards, nor more risk. */
-  public static final double SMALL_GAIN = 1.1;
+  public static final double SMALL_GAIN = RatioFamily.TOLERANCE;
 
   static final List<String> WRITES = List.of("commit", PUTS);
 
@@ -93,6 +95,16 @@ public record Tradeoffs(
     return of(observations, evidence, new PooledTails(run, false));
   }
 
+  /**
+   * Returns the rate of each row that writes, for comparing runs. Rows of compared builds and with
+   * faults are left out, because they are compared over their whole windows.
+   */
+  public static Map<Point, Double> lastingRates(List<Observation> observations, Path run) {
+    return allRows(ofRates(observations, LossEvidence.NONE, run)).stream()
+        .filter(row -> !Tradeoff.writeRates(row.observations()).isEmpty() && row.perSecond() > 0)
+        .collect(Collectors.toMap(Tradeoff::point, Tradeoff::perSecond));
+  }
+
   /** Returns each row of some tables once, also those that have become a column. */
   public static List<Tradeoff> allRows(List<Tradeoffs> tables) {
     List<Tradeoff> all = tables.stream().flatMap(it -> it.unfolded().stream()).toList();
@@ -141,18 +153,21 @@ public record Tradeoffs(
    * significantly.
    */
   private Tradeoffs onBestShards(List<Tradeoffs> all) {
-    return all.stream()
-        .filter(it ->
-            equals(it)
-                || (it.load().shards() != load().shards()
-                    && it.work.without(Point.SHARDS).equals(work.without(Point.SHARDS))
-                    && BY_LOAD.compare(it.load(), load()) == 0))
-        .sorted(Comparator.comparingInt(it -> it.load().shards()))
-        .reduce((fewer, more) -> more.beats(fewer) ? more : fewer)
+    List<Tradeoffs> shardings =
+        all.stream()
+            .filter(it ->
+                equals(it)
+                    || (it.load().shards() != load().shards()
+                        && it.work.without(Point.SHARDS).equals(work.without(Point.SHARDS))
+                        && BY_LOAD.compare(it.load(), load()) == 0))
+            .sorted(Comparator.comparingInt(it -> it.load().shards()))
+            .toList();
+    return shardings.stream()
+        .reduce((fewer, more) -> more.beats(fewer, shardings.size()) ? more : fewer)
         .orElseThrow();
   }
 
-  private boolean beats(Tradeoffs other) {
+  private boolean beats(Tradeoffs other, int tables) {
     Tradeoff own = fastestOfSafest().filter(it -> !it.unchecked()).orElse(null);
     return other
         .fastestOfSafest()
@@ -161,7 +176,7 @@ public record Tradeoffs(
             it.unchecked()
                 || own.ratioTo(it)
                     .filter(
-                        gain -> gain.above() && gain.blocks() > 1 && gain.estimate() > SMALL_GAIN)
+                        gain -> RatioFamily.toBestOf(tables, List.of(gain)).isClearlyAbove(gain))
                     .isPresent())
         .isPresent();
   }
