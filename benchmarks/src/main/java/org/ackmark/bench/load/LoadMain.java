@@ -26,6 +26,9 @@ import org.ackmark.wal.io.PosixDisk;
  * process.
  */
 final class LoadMain {
+  /** A longer window would meet whatever the system does periodically again. */
+  private static final long MAX_REPEATED_NS = 10_000_000_000L;
+
   /**
    * One load to measure.
    *
@@ -42,6 +45,16 @@ final class LoadMain {
     /** Returns whether the load goes to a store, and not to the bare log. */
     boolean puts() {
       return assignment.keys() > 0;
+    }
+
+    /**
+     * Returns whether a window is measured again if the system took memory away in it. A log that
+     * recycles its files neither frees memory nor reads, so it is not to blame.
+     */
+    boolean mayRepeat() {
+      return assignment.log().spec().recycles()
+          && rules.scenario().running().isEmpty()
+          && windowNs <= MAX_REPEATED_NS;
     }
   }
 
@@ -85,20 +98,31 @@ final class LoadMain {
       if (trial.isCold() || request.newFiles) { // a cold JVM has deleted the logs of its warm-up
         reporting.awaitReported(trial.isCold() ? opened : started);
       }
-      trial.measure(watched, request.rules.warmUp().lastIterationNs(), true);
-      loads.forEach(OpenLoad::endWarmUp);
-      long[] beforeNs = trial.shards().stream().mapToLong(Target::writeBackNs).toArray();
-      Sample sample = trial.measure(watched, request.windowNs, false);
-      if (request.offer.ratePerSecond() > 0) {
-        log.writeHistograms(sample.intervals());
+      LoadResult result = measure(trial, watched, loads);
+      if (request.mayRepeat() && result.hadMemoryTaken()) {
+        reporting.awaitReported(reporting.mark());
+        return measure(trial, watched, loads).asRepeat();
       }
-      return watched.result(
-          sample,
-          trial.shards().stream()
-              .mapToLong(it -> it.writeBackNs() - beforeNs[it.shard().index()])
-              .max()
-              .orElseThrow());
+      return result;
     }
+  }
+
+  private LoadResult measure(Trial trial, WatchedLoad watched, List<OpenLoad> loads)
+      throws IOException, InterruptedException {
+    loads.forEach(OpenLoad::beginWarmUp);
+    trial.measure(watched, request.rules.warmUp().lastIterationNs(), true);
+    loads.forEach(OpenLoad::endWarmUp);
+    long[] beforeNs = trial.shards().stream().mapToLong(Target::writeBackNs).toArray();
+    Sample sample = trial.measure(watched, request.windowNs, false);
+    if (request.offer.ratePerSecond() > 0) {
+      request.assignment.log().writeHistograms(sample.intervals());
+    }
+    return watched.result(
+        sample,
+        trial.shards().stream()
+            .mapToLong(it -> it.writeBackNs() - beforeNs[it.shard().index()])
+            .max()
+            .orElseThrow());
   }
 
   /** Other replicas may be elsewhere, so only the leader's disk is timed. */

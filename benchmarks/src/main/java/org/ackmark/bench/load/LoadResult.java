@@ -1,8 +1,11 @@
 package org.ackmark.bench.load;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.measure.TrialResult;
+import org.ackmark.bench.measure.WarmUpStats;
+import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Metric;
 
@@ -30,6 +33,24 @@ record LoadResult(
 
   LoadResult with(TrialResult other) {
     return new LoadResult(other, offered, response, perSecond, counts, evidence);
+  }
+
+  /**
+   * Returns whether the log had to read its own files again, or stalled while freed memory went
+   * back to the hypervisor. Both follow when the page cache is trimmed, as some hosts do
+   * periodically.
+   */
+  boolean hadMemoryTaken() {
+    return counts.getOrDefault(UsualConditions.PAGE_REPORT_STALL, 0L)
+            >= UsualConditions.MIN_REPORT_STALL_NS
+        || trial.warmth().filter(WarmUpStats::hadColdCache).isPresent();
+  }
+
+  /** Returns a copy which records that it replaces a window. */
+  LoadResult asRepeat() {
+    Map<String, Long> all = new HashMap<>(counts);
+    all.put("repeatedWindows", 1L);
+    return new LoadResult(trial, offered, response, perSecond, all, evidence);
   }
 
   String failure() {

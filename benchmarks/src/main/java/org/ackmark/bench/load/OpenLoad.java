@@ -84,6 +84,10 @@ final class OpenLoad implements Load {
     this.inFlight = new InFlight(target, group, ticker, offer.threads, shard.share(offer.bound));
   }
 
+  void beginWarmUp() {
+    measured = false;
+  }
+
   /** From now on, the arrivals are those of the seed, and late records are still sent. */
   void endWarmUp() {
     measured = true;

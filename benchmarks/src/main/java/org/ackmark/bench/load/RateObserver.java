@@ -20,6 +20,7 @@ import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.verdict.SyncDoubts;
@@ -86,7 +87,13 @@ public final class RateObserver implements AutoCloseable {
     String name = subject.label().replace(' ', '_') + "_capacity";
     LoadResult estimate =
         runner
-            .run(subject, plan.scenario().in(BackgroundPlace.ALONE), 0, LoadPlan.ESTIMATE_NS, name)
+            .run(
+                subject,
+                plan.scenario().in(BackgroundPlace.ALONE),
+                0,
+                LoadPlan.ESTIMATE_NS,
+                0,
+                name)
             .result();
     recording.throwIfStopped();
     if (estimate.failure() != null) {
@@ -174,7 +181,10 @@ public final class RateObserver implements AutoCloseable {
     int number = record.size();
     Instant startedAt = Instant.now();
     String name = LoadMetrics.fileName(plan, subject, ratePerSecond, number);
-    RateRunner.Ended ended = runner.run(subject, scenario, ratePerSecond, windowNs, name);
+    Point point = LoadMetrics.point(plan.withScenario(scenario), subject, ratePerSecond);
+    long repetition = observations().stream().filter(it -> it.point().equals(point)).count();
+    RateRunner.Ended ended =
+        runner.run(subject, scenario, ratePerSecond, windowNs, repetition, name);
     recording.throwIfStopped();
     LoadMetrics metrics =
         new LoadMetrics(

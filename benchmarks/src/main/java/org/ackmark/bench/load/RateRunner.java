@@ -36,6 +36,9 @@ final class RateRunner implements AutoCloseable {
   /** A third-party log may need as much memory as the bytes that it prepares for. */
   private static final long MAX_PREPARED_BYTES = 1L << 30;
 
+  /** The lower bits of a seed differ by shard and by the round of the warm-up. */
+  private static final int REPETITION_SHIFT = 48;
+
   private final Recording recording;
   private final WarmWorkers workers;
   private LoadPlan plan;
@@ -57,8 +60,17 @@ final class RateRunner implements AutoCloseable {
 
   /**
    * Runs one load; a rate of 0 stands for as many as the bound allows, and writes no histograms.
+   *
+   * @param repetition how often the run has measured this log at this rate. Each repetition has
+   *     other arrivals, which are the same for all logs
    */
-  Ended run(LogSpec log, Scenario scenario, long ratePerSecond, long windowNs, String name)
+  Ended run(
+      LogSpec log,
+      Scenario scenario,
+      long ratePerSecond,
+      long windowNs,
+      long repetition,
+      String name)
       throws IOException, InterruptedException {
 
     long expectedBytes =
@@ -113,7 +125,7 @@ final class RateRunner implements AutoCloseable {
                     plan.bound(),
                     plan.arrival(),
                     ratePerSecond,
-                    plan.seed(),
+                    plan.seed() + (repetition << REPETITION_SHIFT),
                     scenario.bursts()),
                 windowNs,
                 Math.min(expectedBytes, MAX_PREPARED_BYTES) / log.shards(),
@@ -127,7 +139,8 @@ final class RateRunner implements AutoCloseable {
   private LoadResult call(LogSpec log, LoadMain.Request request)
       throws IOException, InterruptedException {
     Worker worker = workers.of(log);
-    long loadNs = request.windowNs() + request.offer().drainNs(request.windowNs());
+    long windowNs = request.windowNs() + request.offer().drainNs(request.windowNs());
+    long loadNs = request.mayRepeat() ? 2 * windowNs : windowNs;
     Worker.Answer answer = worker.call(request, plan.warmUp().maxNs(log, true) + loadNs);
     // A fixed warm-up must be the same for all loads, and nodes can't outlive their directories.
     if (!plan.warmUp().automatic() || (log.replication().isPresent() && !log.recycles())) {

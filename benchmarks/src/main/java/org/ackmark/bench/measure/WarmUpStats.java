@@ -93,12 +93,17 @@ public record WarmUpStats(
         : Optional.empty();
   }
 
+  /** Returns whether the process had to read from a device during the measurement. */
+  public boolean hadColdCache() {
+    return readBytesPerSecond != null && readBytesPerSecond >= MIN_COLD_BYTES_PER_SECOND;
+  }
+
   /**
    * Adds to a bottleneck description that the log's files were not cached, if the window showed
    * that.
    */
   public Limit withColdCache(Limit limit) {
-    return readBytesPerSecond == null || readBytesPerSecond < MIN_COLD_BYTES_PER_SECOND
+    return !hadColdCache()
         ? limit
         : limit.withMoreEvidence(
             "The process also read %s/s from a device: its files were not in the page cache."

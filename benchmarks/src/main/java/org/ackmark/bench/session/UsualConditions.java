@@ -43,7 +43,7 @@ public final class UsualConditions {
   public static final String PAGE_REPORT_STALL = "pageReportStallNs";
 
   /** A report of a few MiB is no longer than a slow sync. */
-  private static final long MIN_REPORT_STALL_NS = 20_000_000;
+  public static final long MIN_REPORT_STALL_NS = 20_000_000;
 
   private static final int MIN_VALUES = 8;
   private static final int FAR_OUT = 3; // Tukey's outer fence
