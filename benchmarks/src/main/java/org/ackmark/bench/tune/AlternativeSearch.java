@@ -9,8 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.ackmark.bench.objective.Requirement;
-import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Replication;
@@ -21,13 +19,9 @@ import org.ackmark.results.Replication;
  * thread-safe; single use.
  */
 final class AlternativeSearch {
-  /** Replicas that share one machine's processors have had twice the p99 a few minutes later. */
-  private static final double SHARED_HEADROOM = 2;
-
   private final TimedTrials trials;
   private final Tuner.LossJudge losses;
   private final List<Tuner> tuners;
-  private final Requirement requirement;
   private final Map<Tuner, TuningResult> results = new LinkedHashMap<>();
   private List<Candidate> crashed = List.of();
   private Optional<Map<Candidate, String>> broken = Optional.empty();
@@ -36,7 +30,6 @@ final class AlternativeSearch {
     this.trials = trials;
     this.losses = losses;
     this.tuners = candidates.byAlternative().stream().map(it -> new Tuner(it, trials)).toList();
-    this.requirement = candidates.space().requirement();
   }
 
   /** Returns the result of each alternative that has a setting to try. */
@@ -59,8 +52,7 @@ final class AlternativeSearch {
       results.put(order.get(i), result);
       progress.accept(result);
     }
-    TuningResult best = best(results.values().stream()).orElseThrow();
-    return withMargin(best).orElse(best);
+    return best();
   }
 
   private void search() throws IOException, InterruptedException {
@@ -91,9 +83,10 @@ final class AlternativeSearch {
 
   /**
    * Of those that meet the objective, the one that lets most machines fail, and at equal rates the
-   * one with the fewest shards; else the nearest.
+   * one with the fewest shards; else the nearest. How narrowly one passes plays no part, so a
+   * stricter objective can only remove choices.
    */
-  private static Optional<TuningResult> best(Stream<TuningResult> results) {
+  private TuningResult best() {
     Comparator<VerifiedSetting> order =
         Comparator.comparing(VerifiedSetting::outcome)
             .thenComparingInt(
@@ -101,40 +94,9 @@ final class AlternativeSearch {
             .thenComparingLong(it -> -it.finalist().ratePerSecond())
             .thenComparingInt(it -> it.outcome() == Outcome.MET ? it.candidate().log().shards() : 0)
             .thenComparingLong(VerifiedSetting::p99Ns);
-    return results.min(
-        Comparator.comparing(TuningResult::outcome).thenComparing(TuningResult::best, order));
-  }
-
-  /**
-   * Returns a smaller quorum that passes clearly, if this one passes narrowly. The blocks of one
-   * run differ less than two runs do, so the next load may well miss. No margin is worth all
-   * replicas.
-   */
-  private Optional<TuningResult> withMargin(TuningResult best) {
-    Stream<TuningResult> clear =
-        results.values().stream()
-            .filter(it -> it.outcome() == Outcome.MET && hasHeadroom(it))
-            .filter(it -> mayFail(it.best().candidate().log()) > 0);
-    boolean narrow = requirement.ratePerSecond().isPresent() && !hasHeadroom(best);
-    return narrow ? best(clear) : Optional.empty();
-  }
-
-  private boolean hasHeadroom(TuningResult result) {
-    boolean shared =
-        requirement.replicas().filter(on -> on.placement() != Placement.HOSTS).isPresent();
-    return result.best().typicalShare() * (shared ? SHARED_HEADROOM : BoundVerdict.CLEAR) < 1;
-  }
-
-  /** Says which quorums passed, but gave way to this smaller one. */
-  List<String> notes(TuningResult chosen) {
-    return results().stream()
-        .filter(it -> it.outcome() == Outcome.MET)
-        .map(it -> it.best().candidate())
-        .filter(it -> mayFail(it.log()) > mayFail(chosen.best().candidate().log()))
-        .map(it ->
-            it.alternative()
-                + " met the objective with so little headroom that another run may miss it.")
-        .toList();
+    return results.values().stream()
+        .min(Comparator.comparing(TuningResult::outcome).thenComparing(TuningResult::best, order))
+        .orElseThrow();
   }
 
   /** Counts the machines that may stay down. What a reboot may lose is part of the requirement. */

@@ -1,9 +1,11 @@
 package org.ackmark.bench.tune;
 
+import java.util.Arrays;
 import java.util.List;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.stats.Interval;
+import org.ackmark.results.stats.SessionSpread;
 import org.ackmark.results.stats.SignedRank;
 
 /**
@@ -26,6 +28,18 @@ final class BlockStatistics {
   static Interval intervalNs(List<LoadTestResult> blocks, Slo.Statistic metric) {
     Interval logs = SignedRank.centerInterval(logs(blocks, metric), CONFIDENCE);
     return new Interval(Math.exp(logs.low()), Math.exp(logs.high()));
+  }
+
+  /**
+   * Returns the time to plan for. One more load like these would stay below it in 99 of 100 cases,
+   * with a margin because two runs differ more than the loads of one do.
+   */
+  static long planNs(List<LoadTestResult> loads, Slo.Statistic metric) {
+    double[] logs = logs(loads, metric);
+    double predicted = -SessionSpread.effect(logs, new double[] {0}, 0.98).low();
+    // One stall would put the prediction far beyond anything that was measured.
+    double worst = Math.exp(Arrays.stream(logs).max().orElseThrow());
+    return Math.round(BoundVerdict.CLEAR * Math.clamp(Math.exp(predicted), worst, 2 * worst));
   }
 
   private static double[] logs(List<LoadTestResult> blocks, Slo.Statistic metric) {

@@ -84,6 +84,7 @@ record CurveRecords(TrialTable table, Candidate chosen) {
         table.ns(candidate, Slo.Statistic.P99),
         trials.size(),
         trials.stream().anyMatch(LoadTestResult::held),
-        candidate.equals(chosen));
+        candidate.equals(chosen),
+        table.limitedNs(candidate));
   }
 }

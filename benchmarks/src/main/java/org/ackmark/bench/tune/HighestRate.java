@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.stats.RatioFamily;
 
 /**
  * Finds the highest commit rate at which the best log configuration meets the latency objective.
@@ -21,9 +22,6 @@ final class HighestRate {
   private static final double LITTLE = 0.25;
 
   private static final double DOWN = 0.7;
-
-  /** Rates that differ by less than this factor count as equal. */
-  private static final double RESOLUTION = 1.08;
 
   private static final int MAX_STEPS = 8;
 
@@ -73,7 +71,7 @@ final class HighestRate {
   }
 
   private boolean isNarrow() {
-    return met == 0 ? unmet <= 1 : unmet != 0 && unmet <= RESOLUTION * met;
+    return met == 0 ? unmet <= 1 : unmet != 0 && unmet <= RatioFamily.TOLERANCE * met;
   }
 
   private long rate() {

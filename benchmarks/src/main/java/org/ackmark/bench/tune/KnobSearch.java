@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.stats.RatioFamily;
 import org.ackmark.wal.Level;
 
 /**
@@ -26,11 +27,11 @@ import org.ackmark.wal.Level;
  * </ol>
  */
 final class KnobSearch {
-  /** Scores within this distance may be in the wrong order after one trial. */
-  private static final double CLOSE = 0.25;
-
   /** A smaller gain is not worth another trial. */
-  private static final double FLAT = 0.07;
+  private static final double FLAT = Math.log(RatioFamily.TOLERANCE);
+
+  /** The noise of one trial can put scores within this distance in the wrong order. */
+  private static final double CLOSE = 0.25;
 
   /** No valley fits between two equal scores that are at most this many steps apart. */
   private static final int NARROW_STEPS = 3;

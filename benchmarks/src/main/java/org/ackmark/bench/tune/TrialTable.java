@@ -133,6 +133,18 @@ final class TrialTable {
     return BlockStatistics.centerNs(of(candidate), metric);
   }
 
+  /**
+   * Returns the first limited statistic of a setting; null if it is untried, or the p99 is limited.
+   */
+  Long limitedNs(Candidate candidate) {
+    List<Slo.Statistic> limited = space.requirement().terms().map(Slo.Term::statistic).toList();
+    return limited.isEmpty()
+            || limited.contains(Slo.Statistic.P99)
+            || PooledLatency.measured(of(candidate)).isEmpty()
+        ? null
+        : BlockStatistics.centerNs(PooledLatency.measured(of(candidate)), limited.getFirst());
+  }
+
   private double score(LoadTestResult trial) {
     double excess =
         space

@@ -102,15 +102,31 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
     Place first = outcome == Outcome.MET ? Place.RECOMMENDED : Place.NEAREST;
     settings.add(verified(tuning.best(), first));
     tuning.runnerUp().ifPresent(other -> settings.add(verified(other, Place.RUNNER_UP)));
-    tuning.ruledOut().forEach(out -> settings.add(ruledOut(out)));
+    for (RuledOut out : tuning.ruledOut()) {
+      settings.add(ruledOut(out).withLimitedNs(tuning.trials().limitedNs(out.candidate())));
+    }
     tuning.looser().ifPresent(looser -> settings.add(looser(looser.candidate(), looser.trial())));
     return result(outcome, notes(tuning), settings)
         .settle(settle)
         .curves(new CurveRecords(tuning.trials(), tuning.best().candidate()).all())
         .skippedKnobs(space.skippedKnobs())
         .baseline(baseline(tuning).orElse(null))
+        .planNs(outcome == Outcome.MET ? planNs(tuning) : null)
         .build()
         .plusDiagnoses(diagnoses(tuning));
+  }
+
+  /** The trials of the search count too, because they show the machine at another time. */
+  private Map<String, Long> planNs(TuningResult tuning) {
+    VerifiedSetting best = tuning.best();
+    Stream<LoadTestResult> searched =
+        tuning.trials().of(best.candidate()).stream()
+            .filter(it -> it.ratePerSecond() == best.finalist().ratePerSecond() && it.held());
+    List<LoadTestResult> loads = Stream.concat(best.blocks().stream(), searched).toList();
+    Map<String, Long> ns = new LinkedHashMap<>();
+    Stream.concat(best.terms().map(Slo.Term::statistic), Stream.of(Slo.Statistic.P99))
+        .forEach(it -> ns.put(it.label(), BlockStatistics.planNs(loads, it)));
+    return ns;
   }
 
   /** Returns the answer to a requirement that the device floor rules out. */

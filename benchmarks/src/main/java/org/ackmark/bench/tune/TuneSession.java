@@ -148,7 +148,6 @@ final class TuneSession extends RateExperiment {
       Optional<String> lost = HostUse.lostIn(observations());
       result =
           (lost.isPresent() ? records.withoutHosts(tuning, lost.get()) : records.of(tuning, syncs))
-              .plusNotes(alternatives.notes(tuning))
               .plusNotes(zones)
               .plusNotes(background)
               .plusNotes(ShardNotes.starved(verified).stream().toList())

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.ackmark.bench.objective.Requirement;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 
 /**
@@ -18,9 +17,6 @@ import org.ackmark.bench.tune.SettingTrials.Stage;
  * thread-safe; single use.
  */
 final class Tuner {
-  /** Among settings that differ by less than this factor, the one nearest the defaults wins. */
-  private static final double ALIKE = 1.05;
-
   private final Requirement requirement;
   private final Candidates candidates;
   private final TimedTrials trials;
@@ -239,21 +235,10 @@ final class Tuner {
         rivals.stream().min(standing.thenComparingLong(VerifiedSetting::p99Ns)).orElseThrow();
     return rivals.stream()
         .filter(each -> each.outcome() == first.outcome())
-        .filter(each -> ALIKE * each.finalist().ratePerSecond() >= first.finalist().ratePerSecond())
-        .filter(each -> isAsFast(each, first))
+        .filter(each -> each.isAsFastAs(first))
         .min(
             Comparator.comparingInt((VerifiedSetting each) -> each.candidate().changes())
                 .thenComparingLong(VerifiedSetting::p99Ns))
         .orElseThrow();
-  }
-
-  /**
-   * An interval that includes the fastest shows no difference, but a wide one must not excuse a
-   * large one.
-   */
-  private static boolean isAsFast(VerifiedSetting setting, VerifiedSetting fastest) {
-    return setting.p99Ns() <= ALIKE * fastest.p99Ns()
-        || (setting.p99Ns() <= Verification.TOLERANCE * fastest.p99Ns()
-            && setting.rangeNs(Slo.Statistic.P99).low() <= fastest.p99Ns());
   }
 }

@@ -9,9 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.stats.SignedRank;
+import org.ackmark.results.stats.PairedRatio;
+import org.ackmark.results.stats.RatioFamily;
 
 /**
  * Retests the best log configurations that the tuner's search has found. The tests run in rounds,
@@ -28,15 +31,6 @@ final class Verification {
 
   /** Finalists that this many blocks don't separate are nearly equal. */
   private static final int MAX_PAIRED_BLOCKS = 7;
-
-  /**
-   * The finalists are ranked when the favourite is, with confidence, not slower by more than this
-   * factor.
-   */
-  static final double TOLERANCE = 1.15;
-
-  /** A single block overturns the search's order only by more than this factor. */
-  private static final double EARLY_TOLERANCE = 1.3;
 
   private final TimedTrials trials;
   private final Optional<Slo> slo;
@@ -105,11 +99,10 @@ final class Verification {
     int missing = TimeBudget.MIN_BLOCKS - blocks.size();
     if (missing > 0) { // if the machine has become slower, only one can still be verified
       boolean fit = loadsLeft(0) >= (long) missing * finalists.size();
-      if (!paired) {
-        return List.of(favourite.finalist());
-      }
-      VerifiedSetting first = verified.getFirst();
-      return fit ? finalists : List.of((isClose(first, favourite) ? first : favourite).finalist());
+      VerifiedSetting first = paired ? verified.getFirst() : favourite;
+      return paired && fit
+          ? finalists
+          : List.of((first.isAsFastAs(favourite) ? first : favourite).finalist());
     }
     boolean mayPair =
         blocks.size() < MAX_PAIRED_BLOCKS
@@ -122,33 +115,25 @@ final class Verification {
     return favourite.isClear() ? List.of() : List.of(favourite.finalist());
   }
 
-  /** Returns whether the only block so far shows no reason to prefer the favourite. */
-  private boolean isClose(VerifiedSetting setting, VerifiedSetting favourite) {
-    LoadTestResult load = blocks.getFirst().get(setting.finalist());
-    return blocks.size() == 1
-        && load.held()
-        && slo.stream().flatMap(it -> it.terms().stream()).noneMatch(load::misses)
-        && setting.finalist().ratePerSecond() == favourite.finalist().ratePerSecond()
-        && setting.p99Ns() <= EARLY_TOLERANCE * favourite.p99Ns();
-  }
-
   private static boolean isOut(VerifiedSetting setting) {
     return setting.isBroken() || setting.outcome() == Outcome.NOT_MET;
   }
 
   private boolean mayBeFaster(VerifiedSetting rival, VerifiedSetting favourite) {
-    if (isOut(rival) || rival.finalist().ratePerSecond() != favourite.finalist().ratePerSecond()) {
+    if (rival.equals(favourite)
+        || isOut(rival)
+        || rival.finalist().ratePerSecond() != favourite.finalist().ratePerSecond()) {
       return false;
     }
-    double[] logRatios =
-        blocks.stream()
-            .mapToDouble(block ->
-                Math.log(
-                    (double) block.get(favourite.finalist()).p99Ns()
-                        / block.get(rival.finalist()).p99Ns()))
-            .toArray();
-    return SignedRank.centerInterval(logRatios, BlockStatistics.CONFIDENCE).high()
-        > Math.log(TOLERANCE);
+    PairedRatio ratio = PairedRatio.of(p99NsByBlock(rival), p99NsByBlock(favourite)).orElseThrow();
+    return RatioFamily.mayBeBelow(ratio) && !new RatioFamily(List.of(ratio)).differs(ratio);
+  }
+
+  private Map<Integer, Double> p99NsByBlock(VerifiedSetting setting) {
+    return IntStream.range(0, blocks.size())
+        .boxed()
+        .collect(
+            Collectors.toMap(i -> i, i -> (double) blocks.get(i).get(setting.finalist()).p99Ns()));
   }
 
   /**

@@ -9,6 +9,7 @@ import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.stats.Interval;
+import org.ackmark.results.stats.RatioFamily;
 
 /**
  * The final load tests of one log configuration during tuning. Determines from these tests whether
@@ -101,7 +102,7 @@ record VerifiedSetting(
   }
 
   /** Returns the typical block's largest share of a limit; 0 without limits or blocks. */
-  double typicalShare() {
+  private double typicalShare() {
     return terms()
         .filter(_ -> !blocks.isEmpty())
         .mapToDouble(
@@ -139,6 +140,12 @@ record VerifiedSetting(
     boolean excused = 2 * missed.stream().filter(LoadTestResult::isExcused).count() > missed.size();
     boolean always = failed.isEmpty() && BoundVerdict.isOwnMiss(blocks, loads(), it -> !it.held());
     return outcome == Outcome.NOT_MET && excused && !always ? Outcome.INCONCLUSIVE : outcome;
+  }
+
+  /** Returns whether its rate and its p99 are within the tolerance of another's, or better. */
+  boolean isAsFastAs(VerifiedSetting other) {
+    return RatioFamily.TOLERANCE * finalist.ratePerSecond() >= other.finalist.ratePerSecond()
+        && p99Ns() <= RatioFamily.TOLERANCE * other.p99Ns();
   }
 
   /** Returns the typical block's p99, which ranks settings; the largest long without blocks. */

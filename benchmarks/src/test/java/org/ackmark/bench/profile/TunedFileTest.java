@@ -53,6 +53,7 @@ class TunedFileTest {
             null,
             null,
             null,
+            null,
             null);
     TunedFile.write(
         run,
@@ -68,6 +69,7 @@ class TunedFileTest {
             null,
             null,
             List.of(best),
+            null,
             null,
             null,
             null,

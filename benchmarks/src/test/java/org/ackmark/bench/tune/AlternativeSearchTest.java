@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
@@ -22,6 +23,7 @@ import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AlternativeSearchTest {
   private final SimulatedTrials machine =
@@ -65,11 +67,30 @@ class AlternativeSearchTest {
 
   /** The three quorums have a p99 of 1, 3 and 5 ms. */
   @ParameterizedTest
-  @CsvSource({"p99<11ms, 3 of 5", "p99<9ms, 2 of 3", "p99<5700us, 3 of 5", "p99<3400us, 2 of 3"})
-  void shouldGiveUpANarrowPassOnlyForAClearOneWithReplicas(String slo, String quorum)
-      throws Exception {
+  @CsvSource({"p99<11ms, 3 of 5", "p99<9ms, 3 of 5", "p99<5700us, 3 of 5", "p99<3400us, 2 of 3"})
+  void shouldNotPassOverAQuorumThatMeetsTheObjective(String slo, String quorum) throws Exception {
     assertEquals(quorum, tune(slo + ",20k/s", 10).best().candidate().alternative());
-    assertEquals(!slo.equals("p99<3400us"), told.contains("3 of 5 MET"), told::toString);
+  }
+
+  /** Each machine has its own speed and noise, and is tuned for ever stricter objectives. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  void shouldNeverChooseASlowerQuorumForAStricterObjective(long seed) throws Exception {
+    SplittableRandom random = new SplittableRandom(seed);
+    long aloneNs = random.nextLong(300_000, 3_000_000);
+    long followerNs = random.nextLong(aloneNs / 4, 2 * aloneNs);
+    double noise = random.nextDouble(0.03);
+    List<Integer> replicas = new ArrayList<>();
+    for (double ns = 3.0 * (aloneNs + 4 * followerNs); ns > 1.15 * aloneNs; ns /= 1.3) {
+      SimulatedTrials same = new SimulatedTrials(seed, noise).log(Variant.GROUP, aloneNs);
+      same.followerNs = followerNs;
+      Candidates all = candidates("p99<" + (long) ns + "ns,20k/s", "1,3,5");
+      TuningResult result = same.tune(all, TimeUnit.MINUTES.toNanos(10), Map.of());
+      assertEquals(Outcome.MET, result.outcome());
+      replicas.add(result.best().candidate().log().replicas());
+    }
+    assertEquals(replicas.stream().sorted().toList().reversed(), replicas);
+    assertEquals(List.of(5, 1), List.of(replicas.getFirst(), replicas.getLast()));
   }
 
   /** Every default misses the objective, and so does a delay that applies only now and then. */

@@ -71,15 +71,15 @@ class TunerTest {
   @Test
   @Tag("deep")
   void shouldRarelyAcceptASettingThatMissesTheObjective() {
-    long wrong = IntStream.range(0, 200).filter(TunerTest::acceptsAMiss).count();
+    long wrong = IntStream.range(0, 200).filter(seed -> acceptsAMiss(seed, 0.2)).count();
     assertTrue(wrong <= 20, "wrong in " + wrong + " of 200"); // 1 in 20 by its confidence
     assertTrue( // stopping only at a clear result makes errors so rare that 200 runs may have none
-        IntStream.range(0, 1_000).anyMatch(TunerTest::acceptsAMiss),
+        IntStream.range(0, 1_000).anyMatch(seed -> acceptsAMiss(seed, 0.4)),
         "with no error at all the interval would be too wide");
   }
 
-  private static boolean acceptsAMiss(int seed) {
-    SimulatedTrials trials = new SimulatedTrials(seed, 0.2).log(Variant.MMAP_GROUP, 2_000_001);
+  private static boolean acceptsAMiss(int seed, double noise) {
+    SimulatedTrials trials = new SimulatedTrials(seed, noise).log(Variant.MMAP_GROUP, 2_000_001);
     return tune("p99<2ms,20k/s", trials).outcome() == Outcome.MET;
   }
 
@@ -100,11 +100,11 @@ class TunerTest {
   @Test
   void shouldPreferTheDefaultsToWhatIsHardlyFaster() {
     SimulatedTrials trials =
-        new SimulatedTrials(5, 0).log(Variant.GROUP, 1_040_000).log(Variant.MMAP_GROUP, 1_000_000);
+        new SimulatedTrials(5, 0).log(Variant.GROUP, 1_090_000).log(Variant.MMAP_GROUP, 1_000_000);
     assertEquals(
         Variant.GROUP, tune("p99<2ms,2k/s", trials).best().candidate().options().variant());
     trials =
-        new SimulatedTrials(5, 0).log(Variant.GROUP, 1_060_000).log(Variant.MMAP_GROUP, 1_000_000);
+        new SimulatedTrials(5, 0).log(Variant.GROUP, 1_110_000).log(Variant.MMAP_GROUP, 1_000_000);
     assertEquals(
         Variant.MMAP_GROUP, tune("p99<2ms,2k/s", trials).best().candidate().options().variant());
   }

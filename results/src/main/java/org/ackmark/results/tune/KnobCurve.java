@@ -28,9 +28,17 @@ public record KnobCurve(String knob, String setting, long ratePerSecond, List<Po
    * @param value the value, in nanoseconds for a time; absent if it is not a number
    * @param held whether at least one trial sustained the rate
    * @param chosen whether this is the best setting of the run
+   * @param limitedNs as in {@link TunedSetting}
    */
   public record Point(
-      String label, Long value, long p50Ns, long p99Ns, int trials, boolean held, boolean chosen) {
+      String label,
+      Long value,
+      long p50Ns,
+      long p99Ns,
+      int trials,
+      boolean held,
+      boolean chosen,
+      Long limitedNs) {
     public Point {
       Checks.text("label", label);
       Checks.atLeast(0, "value", value);

@@ -4,11 +4,13 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.StoredObjective;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.tune.TunedSetting.Place;
@@ -36,6 +38,8 @@ import org.ackmark.results.tune.TunedSetting.Place;
  * @param baseline the setting in use, or else the default, under the load of the best; absent if it
  *     is the best, or was not measured so. Since 1.9, like the next field
  * @param diagnoses those notes that say what limited the best setting, or give details of its tests
+ * @param planNs the p99 and each bounded statistic that a later test of the recommended setting
+ *     should not exceed; absent without a recommendation. Since 1.10
  */
 @RecordBuilder
 public record TuneResult(
@@ -55,7 +59,8 @@ public record TuneResult(
     Integer storeKeys,
     List<Alternative> alternatives,
     TunedSetting baseline,
-    List<String> diagnoses)
+    List<String> diagnoses,
+    Map<String, Long> planNs)
     implements TuneResultBuilder.With {
   private static final String FILE = "tune.json";
 
@@ -96,6 +101,19 @@ public record TuneResult(
     return directory.exists(FILE)
         ? Optional.of(directory.object(FILE, TuneResult.class))
         : Optional.empty();
+  }
+
+  /** Returns the limits that charts draw. A run that has only the p99 of its settings gets that. */
+  public StoredObjective plotted() {
+    StoredObjective objective = StoredObjective.parse(bounds);
+    boolean known =
+        best().time(objective.statistic()).isPresent()
+            && curves.stream()
+                .flatMap(it -> it.points().stream())
+                .allMatch(it -> it.limitedNs() != null);
+    return known || objective.statistic().equals(StoredObjective.P99)
+        ? objective
+        : StoredObjective.parse("");
   }
 
   /** Returns the recommended setting, or the one that comes nearest. */

@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.StoredObjective;
 import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.tune.TunedSetting.Time;
 
 /** Formats a tuning result as sentences for both the terminal and the HTML report. Immutable. */
@@ -92,6 +94,9 @@ public record TuneWords(TuneResult result) {
   List<String> notes() {
     List<String> remarks = new ArrayList<>(result.notes());
     remarks.removeAll(diagnoses());
+    if (result.planNs() != null) {
+      remarks.addFirst(plan());
+    }
     if (result.settle() != null) {
       remarks.add(result.settle());
     }
@@ -112,6 +117,18 @@ public record TuneWords(TuneResult result) {
                         looser.setting(),
                         Quantities.time(looser.p99Ns()))));
     return remarks;
+  }
+
+  private String plan() {
+    StoredObjective limits = StoredObjective.parse(result.bounds());
+    List<String> times = new ArrayList<>();
+    result.planNs().forEach((name, ns) -> times.add("a " + name + " of " + Quantities.time(ns)));
+    return "Plan for %s, which allows for variation between runs.%s"
+        .formatted(
+            Phrases.listed("and", times),
+            limits.allows(result.planNs())
+                ? ""
+                : " That exceeds your limit, so another run may miss it.");
   }
 
   /** One short trial can't show a small gain, and none is worth a loss of data. */

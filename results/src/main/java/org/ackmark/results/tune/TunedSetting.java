@@ -44,6 +44,8 @@ import org.ackmark.results.crash.LossBound;
  *     all together. Since 1.8
  * @param p50Ns the median response time; absent unless it was verified or is the baseline. Since
  *     1.9
+ * @param limitedNs the first statistic that the requirement limits, in the trials of the search;
+ *     absent if it limits the p99. Since 1.10
  */
 @RecordBuilder
 public record TunedSetting(
@@ -67,7 +69,9 @@ public record TunedSetting(
     List<Time> times,
     String knownFlaws,
     Integer shards,
-    Long p50Ns) {
+    Long p50Ns,
+    Long limitedNs)
+    implements TunedSettingBuilder.With {
 
   /**
    * A statistic of the response time over all records, or of the typical block if that is higher.
@@ -117,10 +121,18 @@ public record TunedSetting(
 
   /** Returns the times that the objective bounds, or else the p99; none if it was not measured. */
   List<Time> quotedTimes() {
-    if (times != null) {
-      return times;
+    return times != null ? times : time("p99").stream().toList();
+  }
+
+  /** Returns the p99, or else the first limited statistic; empty if it was not measured. */
+  public Optional<Time> time(String statistic) {
+    if (statistic.equals("p99")) {
+      return Optional.ofNullable(p99Ns).map(ns -> new Time(statistic, ns, p99LowNs, p99HighNs));
     }
-    return p99Ns == null ? List.of() : List.of(new Time("p99", p99Ns, p99LowNs, p99HighNs));
+    return quotedTimes().stream()
+        .filter(it -> it.statistic.equals(statistic))
+        .findFirst()
+        .or(() -> Optional.ofNullable(limitedNs).map(ns -> new Time(statistic, ns, null, null)));
   }
 
   /** Returns {@link #replication} without the emulated link that may follow the placement. */

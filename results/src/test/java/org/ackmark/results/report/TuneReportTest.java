@@ -46,6 +46,7 @@ class TuneReportTest {
         null,
         null,
         null,
+        null,
         null);
   }
 
@@ -74,10 +75,11 @@ class TuneReportTest {
                 "group-direct",
                 20_000,
                 List.of(
-                    new Point("0", 0L, 300_000, 14_000_000, 1, false, false),
-                    new Point("500us", 500_000L, 600_000, 900_000, 3, true, true),
-                    new Point("2ms", 2_000_000L, 1_400_000, 2_600_000, 1, true, false)))),
+                    new Point("0", 0L, 300_000, 14_000_000, 1, false, false, null),
+                    new Point("500us", 500_000L, 600_000, 900_000, 3, true, true, null),
+                    new Point("2ms", 2_000_000L, 1_400_000, 2_600_000, 1, true, false, null)))),
         List.of(),
+        null,
         null,
         null,
         null,

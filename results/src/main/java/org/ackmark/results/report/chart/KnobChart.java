@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.StoredObjective;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.svg.Frame;
 import org.ackmark.results.report.svg.LogScale;
@@ -18,8 +19,8 @@ import org.ackmark.results.tune.KnobCurve;
 import org.ackmark.results.tune.KnobCurve.Point;
 
 /**
- * Plots p50 and p99 response time against each parameter that {@code ackmark tune} varied, and
- * highlights the chosen value.
+ * Plots the p50 and the limited percentile against each parameter that {@code ackmark tune} varied,
+ * and highlights the chosen value.
  */
 final class KnobChart extends Chart<KnobChart.Panel> {
   private static final double HEIGHT = 310;
@@ -29,12 +30,13 @@ final class KnobChart extends Chart<KnobChart.Panel> {
   /** A logarithmic axis has no 0, so 0 is drawn this factor below the smallest other value. */
   private static final double ZERO_GAP = 3;
 
-  /**
-   * A curve of a search.
-   *
-   * @param limitNs the bound on p99; null for none
-   */
-  record Panel(KnobCurve curve, Long limitNs) {
+  /** A curve of a search. */
+  record Panel(KnobCurve curve, StoredObjective objective) {
+    /** Returns the statistic that the objective limits. */
+    long ns(Point point) {
+      return objective.statistic().equals(StoredObjective.P99) ? point.p99Ns() : point.limitedNs();
+    }
+
     List<Point> points() {
       return curve.points();
     }
@@ -74,22 +76,22 @@ final class KnobChart extends Chart<KnobChart.Panel> {
   @Override
   public List<Panel> panels(RunView run) {
     return run.tuned().stream()
-        .flatMap(result -> result.curves().stream().map(c -> new Panel(c, result.p99LimitNs())))
+        .flatMap(result -> result.curves().stream().map(c -> new Panel(c, result.plotted())))
         .toList();
   }
 
   @Override
   public String message(List<Panel> panels) {
-    KnobCurve curve = panels.getFirst().curve();
-    Comparator<Point> byP99 = Comparator.comparingLong(Point::p99Ns);
-    Point low = curve.points().stream().min(byP99).orElseThrow();
-    Point high = curve.points().stream().max(byP99).orElseThrow();
-    return "The p99 ranges from %s with %s %s to %s with %s"
+    Panel panel = panels.getFirst();
+    Point low = panel.points().stream().min(Comparator.comparingLong(panel::ns)).orElseThrow();
+    Point high = panel.points().stream().max(Comparator.comparingLong(panel::ns)).orElseThrow();
+    return "The %s ranges from %s with %s %s to %s with %s"
         .formatted(
-            Quantities.time(low.p99Ns()),
-            curve.knob(),
+            panel.objective.statistic(),
+            Quantities.time(panel.ns(low)),
+            panel.curve.knob(),
             low.label(),
-            Quantities.time(high.p99Ns()),
+            Quantities.time(panel.ns(high)),
             high.label());
   }
 
@@ -100,7 +102,7 @@ final class KnobChart extends Chart<KnobChart.Panel> {
         .text("knob", _ -> panel.curve().knob())
         .text("value", Point::label)
         .number("p50", point -> Quantities.time(point.p50Ns()))
-        .number("p99", point -> Quantities.time(point.p99Ns()))
+        .number(panel.objective.statistic(), point -> Quantities.time(panel.ns(point)))
         .number("trials", point -> Integer.toString(point.trials()))
         .text("remark", point -> point.chosen() ? "chosen" : point.held() ? "" : "missed its rate");
   }
@@ -110,8 +112,11 @@ final class KnobChart extends Chart<KnobChart.Panel> {
     LogScale times =
         LogScale.around(
             ofAllRuns.stream()
-                .flatMap(panel -> panel.points().stream())
-                .flatMap(point -> Stream.of(point.p50Ns(), point.p99Ns())));
+                .flatMap(panel ->
+                    panel.points().stream()
+                        .flatMap(point ->
+                            Stream.<Number>of(
+                                point.p50Ns(), panel.ns(point), panel.objective.limitNs()))));
     boolean manyNames =
         panels.stream().anyMatch(p -> !p.curve().numeric() && p.points().size() > 4);
     canvas.panels(
@@ -130,19 +135,19 @@ final class KnobChart extends Chart<KnobChart.Panel> {
         new Plot(canvas, place, title, below, NAMES, panel.across(), times)
             .up(Quantities::exactTime)
             .across(ticks, panel::labelAt, curve.knob());
-    Frame frame = plot.frame();
-    if (panel.limitNs() != null && panel.limitNs() <= times.max()) {
-      double y = plot.y(panel.limitNs());
-      canvas.line("interval dashed", frame.left(), y, frame.right(), y);
-      canvas.text("quiet", frame.left() + 4, y - 5, "p99 limit");
+    String statistic = panel.objective.statistic();
+    if (panel.objective.limitNs() != null) {
+      plot.objective(statistic, panel.objective.limitNs());
     }
-    series(plot, panel, "p99", new SeriesStyle(0), Point::p99Ns);
-    series(plot, panel, "p50", new SeriesStyle(1), Point::p50Ns);
+    series(plot, panel, statistic, new SeriesStyle(0), panel::ns);
+    if (!statistic.equals("p50")) {
+      series(plot, panel, "p50", new SeriesStyle(1), Point::p50Ns);
+    }
     plot.names();
     for (Point point : panel.points()) {
       if (point.chosen()) {
         double x = plot.x(panel.x(point));
-        double y = plot.y((double) point.p99Ns());
+        double y = plot.y((double) panel.ns(point));
         canvas.circle("promise", x, y, RING);
         canvas.textAround("best label", x, y + RING + 15, "chosen: " + point.label());
       }

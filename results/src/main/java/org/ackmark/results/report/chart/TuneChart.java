@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.StoredObjective;
 import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.svg.Frame;
 import org.ackmark.results.report.svg.Lanes;
@@ -19,8 +20,8 @@ import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.tune.TunedSetting.Place;
 
 /**
- * Plots the log settings that {@code ackmark tune} tested. The axes are p99 response time and the
- * data that a crash could lose. An outline marks the region that meets the user's requirement.
+ * Plots the log settings that {@code ackmark tune} tested. The axes are the limited percentile and
+ * the data that a crash could lose. An outline marks the region that meets the user's requirement.
  */
 final class TuneChart extends Chart<TuneResult> {
   private static final double INSET = 16;
@@ -35,7 +36,7 @@ final class TuneChart extends Chart<TuneResult> {
         "Response time and possible data loss",
         "Settings further left are faster, and settings higher up can lose less data. Settings"
             + " above and to the left of the line meet the requirement. Bars show the 90 %"
-            + " confidence interval of the p99. Hollow markers were measured only in short"
+            + " confidence interval. Hollow markers were measured only in short"
             + " trials.");
   }
 
@@ -56,13 +57,14 @@ final class TuneChart extends Chart<TuneResult> {
 
   /** Returns the measured settings, by smallest allowed loss and then fastest first. */
   private static Lanes<TunedSetting> lanes(TuneResult result) {
+    String statistic = result.plotted().statistic();
     List<TunedSetting> measured =
         result.notable().stream()
-            .filter(setting -> setting.p99Ns() != null)
+            .filter(setting -> setting.time(statistic).isPresent())
             .sorted(
                 Comparator.comparing(TunedSetting::mayLoseNs, SMALLEST_FIRST)
                     .thenComparing(TunedSetting::mayLoseBytes, SMALLEST_FIRST)
-                    .thenComparing(TunedSetting::p99Ns))
+                    .thenComparingLong(it -> it.time(statistic).orElseThrow().ns()))
             .toList();
     return new Lanes<>(Lanes.bands(measured, s -> "may lose " + s.mayLose().inWords()), false);
   }
@@ -92,20 +94,14 @@ final class TuneChart extends Chart<TuneResult> {
 
   @Override
   public void draw(List<TuneResult> panels, List<TuneResult> ofAllRuns, Canvas canvas) {
-    LogScale times =
-        LogScale.around(
-            ofAllRuns.stream()
-                .flatMap(result ->
-                    Stream.concat(
-                        Stream.of(result.p99LimitNs()),
-                        result.notable().stream()
-                            .flatMap(s -> Stream.of(s.p99Ns(), s.p99LowNs(), s.p99HighNs())))));
+    LogScale times = LogScale.around(ofAllRuns.stream().flatMap(TuneChart::shownNs));
     for (TuneResult result : panels) {
       Lanes<TunedSetting> lanes = lanes(result);
       Frame bands = canvas.strip(lanes.panelHeight()).between(Lanes.HEAD, Lanes.AXIS);
       Frame frame = bands.within(INSET, INSET);
       lanes.grounds(canvas, bands);
-      canvas.axisBelow(frame, times, Quantities::exactTime, "p99 response time");
+      String statistic = result.plotted().statistic();
+      canvas.axisBelow(frame, times, Quantities::exactTime, statistic + " response time");
       List<Lane<TunedSetting>> rows = lanes.rows(bands);
       double lowest =
           rows.stream()
@@ -115,44 +111,57 @@ final class TuneChart extends Chart<TuneResult> {
               .orElse(bands.top());
       asked(result, lowest, times, frame, canvas);
       lanes.names(canvas, bands);
-      rows.forEach(lane ->
-          draw(lane.row(), lane.row().equals(result.best()), lane.y(), frame, times, canvas));
+      rows.forEach(lane -> draw(result, lane, frame, times, canvas));
     }
   }
 
-  /** Outlines the region that meets the requirement: left of the p99 bound and within the loss. */
+  private static Stream<Number> shownNs(TuneResult result) {
+    StoredObjective objective = result.plotted();
+    return Stream.concat(
+        Stream.ofNullable(objective.limitNs()),
+        result.notable().stream()
+            .flatMap(setting -> setting.time(objective.statistic()).stream())
+            .flatMap(time -> Stream.of(time.ns(), time.lowNs(), time.highNs())));
+  }
+
+  /** Outlines the region that meets the requirement: left of the limit and within the loss. */
   private static void asked(
       TuneResult result, double bottom, LogScale times, Frame frame, Canvas canvas) {
-    if (result.p99LimitNs() == null) {
+    if (result.plotted().limitNs() == null) {
       canvas.line("promise", frame.left(), bottom, frame.right(), bottom);
       return;
     }
-    double x = frame.x(times, result.p99LimitNs());
+    double x = frame.x(times, result.plotted().limitNs());
     double top = frame.top() - 18;
     canvas.path("promise", SvgPath.from(x, top).to(x, bottom).to(frame.left() - INSET, bottom));
     Lanes.beside(canvas, "best", frame, x, x, frame.top() - 12, "required: " + result.bounds());
   }
 
   private static void draw(
-      TunedSetting setting, boolean best, double y, Frame frame, LogScale times, Canvas canvas) {
-    double x = frame.x(times, setting.p99Ns());
+      TuneResult result, Lane<TunedSetting> lane, Frame frame, LogScale times, Canvas canvas) {
+    TunedSetting setting = lane.row();
+    TunedSetting.Time time = setting.time(result.plotted().statistic()).orElseThrow();
+    boolean best = setting.equals(result.best());
+    double y = lane.y();
+    double x = frame.x(times, (double) time.ns());
     boolean verified = best || setting.place() == Place.RUNNER_UP;
     double radius = best ? RADIUS + 2 : RADIUS;
     double left = x - radius;
     double right = x + radius;
-    if (setting.p99LowNs() != null) {
-      left = Math.min(left, frame.x(times, setting.p99LowNs()));
-      right = Math.max(right, frame.x(times, setting.p99HighNs()));
+    if (time.lowNs() != null) {
+      left = Math.min(left, frame.x(times, time.lowNs()));
+      right = Math.max(right, frame.x(times, time.highNs()));
       canvas.line("interval", left, y, right, y);
     }
     String cssClass = "mark c0" + (verified ? "" : " hollow") + (best ? " chosen" : "");
     canvas
         .circle(cssClass, x, y, radius)
         .tooltip(
-            "%s: p99 %s in %s"
+            "%s: %s %s in %s"
                 .formatted(
                     setting.setting(),
-                    Quantities.time(setting.p99Ns()),
+                    time.statistic(),
+                    Quantities.time(time.ns()),
                     Quantities.count(setting.blocks(), "load test")));
     String label = best ? "best label inband" : "label inband";
     Lanes.beside(canvas, label, frame, left, right, y, setting.setting() + remark(setting, best));

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.DoubleFunction;
 import java.util.stream.Stream;
+import org.ackmark.results.Quantities;
 
 /**
  * An x-y line plot that labels each line at its end, without overlapping labels. Not thread-safe.
@@ -77,6 +78,13 @@ public final class Plot {
       path.jump(x(at) - BIG, end).to(x(at) + BIG, end);
     }
     canvas.path("line thin " + style.colour(), path);
+  }
+
+  /** Draws the limit of a statistic as a labelled line across the plot. */
+  public void objective(String statistic, double limitNs) {
+    canvas.line("frontier", frame.left(), y(limitNs), frame.right(), y(limitNs));
+    String label = "objective: %s of %s".formatted(statistic, Quantities.exactTime(limitNs));
+    canvas.text("quiet", frame.left() + 6, y(limitNs) - 6, label);
   }
 
   /** Returns another plot below this one, with the same x axis. */
