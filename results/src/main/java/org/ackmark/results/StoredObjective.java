@@ -33,7 +33,21 @@ public record StoredObjective(SequencedMap<String, Double> limitsNs) {
     return new StoredObjective(limitsNs);
   }
 
-  /** Returns the statistic that charts and tables show: the p99, unless only others are limited. */
+  /** Returns the name of the metric that holds a statistic of the response time. */
+  public static String metric(String statistic) {
+    return "response"
+        + (statistic.equals("max") ? "Max" : statistic.replace("p", "P").replace(".", ""))
+        + "Ns";
+  }
+
+  /** Returns whether a measurement has each limited statistic, and below its limit. */
+  public boolean isMetBy(Observation load) {
+    return limitsNs.entrySet().stream()
+        .allMatch(
+            it -> load.metrics().getOrDefault(metric(it.getKey()), Double.NaN) < it.getValue());
+  }
+
+  /** Returns the statistic that charts show: the p99, unless only others are limited. */
   public String statistic() {
     return limitsNs.isEmpty() || limitsNs.containsKey(P99) ? P99 : limitsNs.firstEntry().getKey();
   }

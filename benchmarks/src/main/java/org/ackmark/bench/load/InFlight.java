@@ -146,7 +146,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
     boolean wakes;
     synchronized (this) {
       if (cause == null) {
-        service.committed(sentNs, nowNs);
+        service.committed(sentNs + clockOffsetNs, nowNs + clockOffsetNs);
         response.record(nowNs - intended);
         boolean sentLate = sentNs - intended > nowNs - sentNs && inFront < bound / 2;
         slowest.add(intended, nowNs, sentLate ? SlowCommits.SENT_LATE : inFront);

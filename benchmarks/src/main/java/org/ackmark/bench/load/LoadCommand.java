@@ -33,8 +33,8 @@ import picocli.CommandLine.Option;
     description = {
       "Measure response times at fixed rates.",
       "Each write is timed from its scheduled send time, even if it was sent later.",
-      "Tests a range of rates unless --rate is given. With --slo, finds the highest rate that meets"
-          + " a latency objective.",
+      "Without --rate, measures all logs at common rates, up to the highest that each sustains."
+          + " With --slo, finds the highest rate that meets a latency objective.",
       "At given rates, several logs, settings, quorums or record sizes are interleaved in four"
           + " blocks.",
       "A setting from --tuned is measured in four blocks too.",
@@ -52,7 +52,7 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "",
-      "Example: ackmark load --dir /mnt/disk/ackmark-data --variant group",
+      "Example: ackmark load --dir /mnt/disk/ackmark-data --variant sync,group",
       "         ackmark load --rate 20k/s --rate 40k/s --time 30s",
       "         ackmark load --rate 5k/s --variant group,sync --record-bytes 128B,4KiB",
       "         ackmark load --slo 'p99<2ms,max<50ms'",
@@ -109,11 +109,12 @@ public final class LoadCommand extends RecordingCommand {
 
   @Option(
       names = "--time",
-      defaultValue = "5s",
-      description = "Measure each rate for this long, in each block (default: ${DEFAULT-VALUE}).")
+      description =
+          "Measure each rate for this long, in each block (default: 5s, or 1s without --rate;"
+              + " longer if a p99 needs it).")
   @Within(min = "100ms", max = "24h")
   @Formerly("--duration")
-  private long duration;
+  private Long duration;
 
   @Option(
       names = "--warm-up",
@@ -158,7 +159,8 @@ public final class LoadCommand extends RecordingCommand {
             arrival,
             rates,
             Optional.ofNullable(slo),
-            duration,
+            duration == null ? LoadPlan.USUAL_NS : duration,
+            /* lengthens= */ duration == null,
             warmUp == null ? WarmUp.AUTO : WarmUp.fixed(warmUp),
             sizes.getLast(),
             traffic.threads,
@@ -195,7 +197,10 @@ public final class LoadCommand extends RecordingCommand {
   }
 
   private ExitCode ended(LoadOutcome outcome) {
-    print(json ? LoadJson.text(outcome) : LoadText.render(outcome, terminal.style()));
+    print(
+        json
+            ? LoadJson.text(outcome)
+            : LoadText.document(outcome, verbose).render(terminal.style()));
     printWhere(outcome.results(), outcome.status(), NAME);
     return report(outcome.results(), outcome.observations(), code(outcome));
   }

@@ -38,10 +38,11 @@ import org.ackmark.wal.Preallocation;
  * @param subjects the logs to measure: one for each log variant or, with replication, one for each
  *     combination of variant and quorum
  * @param overrides settings of the logs, each {@code key=value}
- * @param ratesPerSecond the target rates. If the list is empty, the test searches for the highest
- *     rate that meets the objective or, without an objective, measures a range of rates
+ * @param ratesPerSecond the target rates. If the list is empty, the test measures a ladder of
+ *     rates, and searches for the highest rate that meets the objective
  * @param slo the latency objective; empty if there is none
  * @param windowNs how long to measure each rate
+ * @param lengthens whether a window is made long enough for a p99, because the user gave no time
  * @param warmUp how long to run each rate before measuring
  * @param bound largest number of records in flight
  * @param seed the random seed for the send times of the records
@@ -49,7 +50,7 @@ import org.ackmark.wal.Preallocation;
  *     their segment files are truncated, as in {@code ackmark run}
  * @param scenario has the place in which background I/O runs while an objective is judged
  * @param store whether the records are put into a store on each log
- * @param blocks how often the logs take turns at the given rates
+ * @param blocks how often the logs take turns at each rate
  * @param smallerRecordBytes further record sizes, in rising order, with which each log is measured
  */
 @RecordBuilder
@@ -61,6 +62,7 @@ public record LoadPlan(
     List<Long> ratesPerSecond,
     Optional<Slo> slo,
     long windowNs,
+    boolean lengthens,
     WarmUp warmUp,
     int recordBytes,
     ThreadKind threads,
@@ -96,6 +98,23 @@ public record LoadPlan(
   /** The fewest blocks that give an interval, and each order of the logs equally often. */
   private static final int COMPARED_BLOCKS = 4;
 
+  /** The fewest blocks of which the median ignores a stall. A curve has many rates to repeat. */
+  private static final int CURVE_BLOCKS = 3;
+
+  /** The default time of a rate, and of a step of a curve. */
+  static final long USUAL_NS = 5_000_000_000L;
+
+  private static final long STEP_NS = 1_000_000_000L;
+
+  /** A lengthened window has a p99 from about 20 records per second on. */
+  private static final long MAX_LENGTHENED_NS = 60_000_000_000L;
+
+  /** The share of the capacity from which windows grow no further. */
+  private static final double MAX_UTILISATION = 0.75;
+
+  /** About how many rates a curve has on a fast disk. */
+  private static final int CURVE_LENGTH = 11;
+
   /** Begins a load with Poisson arrivals, on logs whose settings no option has changed. */
   public static LoadPlanBuilder on(SessionOptions session, List<LogSpec> subjects) {
     return LoadPlanBuilder.builder()
@@ -108,14 +127,21 @@ public record LoadPlan(
   }
 
   /**
-   * Returns the plan with several blocks, if it compares logs or record sizes at given rates.
+   * Returns the plan with several blocks, if it draws a curve, or compares logs or record sizes at
+   * given rates.
    *
    * @param tuned whether it checks a tuned setting, whose percentiles one stall must not set
    */
   LoadPlan interleaved(boolean tuned) {
-    return (rows() > 1 || tuned) && !needsCapacity() && !compares()
-        ? withBlocks(COMPARED_BLOCKS)
-        : this;
+    if (drawsCurve()) {
+      return withBlocks(CURVE_BLOCKS).withWindowNs(lengthens ? STEP_NS : windowNs);
+    }
+    return (rows() > 1 || tuned) && !compares() ? withBlocks(COMPARED_BLOCKS) : this;
+  }
+
+  /** Returns whether it measures its rows on a {@link RateLadder}. */
+  boolean drawsCurve() {
+    return needsCapacity() && !compares();
   }
 
   /** Returns the number of combinations of log and record size. */
@@ -176,15 +202,14 @@ public record LoadPlan(
     return ratesPerSecond.isEmpty();
   }
 
+  /** Returns the rates of a log, unless it draws a curve. */
   Rates rates(long capacityPerSecond) {
     if (searches()) {
       return new Search(capacityPerSecond);
     }
     if (!compares()) {
-      return needsCapacity()
-          ? GivenRates.sweep(capacityPerSecond)
-          : GivenRates.of(
-              Collections.nCopies(blocks, ratesPerSecond).stream().flatMap(List::stream).toList());
+      return GivenRates.of(
+          Collections.nCopies(blocks, ratesPerSecond).stream().flatMap(List::stream).toList());
     }
     List<Long> compared =
         needsCapacity()
@@ -218,7 +243,7 @@ public record LoadPlan(
     if (compares()) {
       return loadsPerRate() + (searches() ? SEARCH_LENGTH : 0);
     }
-    return slo.isPresent() ? SEARCH_LENGTH : GivenRates.SWEEP_LENGTH;
+    return blocks * CURVE_LENGTH + (searches() ? SEARCH_LENGTH : 0);
   }
 
   ResourceNeeds needs() {
@@ -255,12 +280,36 @@ public record LoadPlan(
         files.folderName(), files.neededBytes(storedBytes(log, expectedBytes)));
   }
 
-  /** Returns how long to measure a rate: longer than asked if the objective needs more values. */
+  /** Returns how long to measure a rate: longer if a percentile needs more values. */
   long windowNs(long ratePerSecond) {
     long fewest = 2 * VariantOutcome.MIN_COMMITS; // so few random arrivals vary widely
-    long values = slo.map(bounds -> Math.max(fewest, bounds.minCount())).orElse(0L);
-    long neededNs = (long) (1.1e9 * values / ratePerSecond);
-    return scenario.windowNs(Math.clamp(neededNs, windowNs, MAX_WINDOWS * windowNs));
+    long values =
+        Math.max(
+            slo.map(bounds -> Math.max(fewest, bounds.minCount())).orElse(0L),
+            lengthens ? Slo.Statistic.P99.minCount() : 0);
+    long longestNs = lengthens ? MAX_LENGTHENED_NS : MAX_WINDOWS * windowNs;
+    return scenario.windowNs(
+        Math.clamp(arrivingNs((double) values, ratePerSecond), windowNs, longestNs));
+  }
+
+  /**
+   * Returns how long to measure a step of a curve. The queue of a log with utilisation u takes
+   * about 1/(1-u)² records to forget its past, so its p99 needs so many times as many.
+   */
+  long stepNs(long ratePerSecond, long capacityPerSecond) {
+    double idle = 1 - Math.min(MAX_UTILISATION, (double) ratePerSecond / capacityPerSecond);
+    long steadyNs = arrivingNs(Slo.Statistic.P99.minCount() / (idle * idle), ratePerSecond);
+    return Math.max(
+        windowNs(ratePerSecond), lengthens ? Math.min(steadyNs, MAX_LENGTHENED_NS / 2) : 0);
+  }
+
+  /** Returns how long to measure a rate in the search that follows a curve, and gives a verdict. */
+  long searchNs(long ratePerSecond) {
+    return (lengthens ? withWindowNs(USUAL_NS) : this).windowNs(ratePerSecond);
+  }
+
+  private static long arrivingNs(double records, long ratePerSecond) {
+    return (long) (1.1e9 * records / ratePerSecond);
   }
 
   long logBytes(double records) {
@@ -289,7 +338,9 @@ public record LoadPlan(
   }
 
   private long timeNs(LogSpec log) {
-    long besideNs = warmUp.expectedNs(log, false) + BESIDE_NS;
+    // The steps of a curve use files that are ready.
+    long besideNs =
+        warmUp.expectedNs(log, false) + (drawsCurve() && log.recycles() ? 0 : BESIDE_NS);
     long firstNs = warmUp.expectedNs(log, true) - warmUp.expectedNs(log, false);
     long windowsNs =
         needsCapacity()

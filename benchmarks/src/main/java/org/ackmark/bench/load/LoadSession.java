@@ -3,11 +3,11 @@ package org.ackmark.bench.load;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.LongPredicate;
-import org.ackmark.bench.objective.Slo;
+import java.util.SequencedMap;
 import org.ackmark.bench.session.ExperimentEnd;
 import org.ackmark.bench.session.MeasurementMethod;
 import org.ackmark.bench.session.ProgressLine;
@@ -17,9 +17,8 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Observation;
 import org.ackmark.results.RunStatus;
-import org.ackmark.results.Status;
 import org.ackmark.results.answer.BackgroundComparison;
-import org.ackmark.results.answer.SeparateDisk;
+import org.ackmark.results.tradeoff.RoundRates;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.SyncDoubts;
 
@@ -30,7 +29,7 @@ import org.ackmark.results.verdict.SyncDoubts;
 public final class LoadSession extends RateExperiment {
 
   private final LoadPlan plan;
-  private final List<Row> rows = new ArrayList<>();
+  private final List<LoadRow> rows = new ArrayList<>();
   private List<Finding> findings = List.of();
 
   public LoadSession(LoadPlan plan) {
@@ -44,7 +43,7 @@ public final class LoadSession extends RateExperiment {
     UsualConditions usual = UsualConditions.of(observations);
     List<VariantOutcome> judged =
         rows.stream()
-            .filter(row -> !row.trials.isEmpty())
+            .filter(row -> row.isMeasured())
             .map(row -> row.outcome().marked(usual))
             .toList();
     return new LoadOutcome(
@@ -78,16 +77,19 @@ public final class LoadSession extends RateExperiment {
       for (int recordBytes : plan.recordSizes()) {
         observer.use(plan, recordBytes);
         for (LogSpec subject : plan.subjects()) {
-          OptionalLong capacity = observer.capacity(subject);
-          if (capacity.isPresent()) {
-            rows.add(new Row(subject, recordBytes, capacity.getAsLong(), dropped));
-            rows.getLast().measureBlock();
-          }
+          observer
+              .capacity(subject)
+              .ifPresent(
+                  it -> rows.add(new LoadRow(plan, observer, subject, recordBytes, it, dropped)));
         }
       }
-      for (int block = 1; block < plan.blocks(); block++) {
-        for (Row row : block % 2 == 0 ? rows : rows.reversed()) {
-          row.measureBlock();
+      if (plan.drawsCurve()) {
+        measureCurve(progress);
+      } else {
+        for (int block = 0; block < plan.blocks(); block++) {
+          for (LoadRow row : block % 2 == 0 ? rows : rows.reversed()) {
+            row.measureBlock();
+          }
         }
       }
     } finally {
@@ -97,71 +99,25 @@ public final class LoadSession extends RateExperiment {
     return ExperimentEnd.of(outcome.observations()).with(outcome.objectives());
   }
 
-  /** One log with one record size, and its measurements so far. */
-  private final class Row {
-    private final LogSpec subject;
-    private final int recordBytes;
-    private final long capacity;
-    private final Optional<Gap> droppedSyncs;
-    private final Rates rates;
-    private final Slo slo = plan.slo().orElse(null);
-    private final List<RateTrial> trials = new ArrayList<>();
-    private OptionalLong found = OptionalLong.empty();
-
-    Row(LogSpec subject, int recordBytes, long capacity, Optional<Gap> droppedSyncs) {
-      this.subject = subject;
-      this.recordBytes = recordBytes;
-      this.capacity = capacity;
-      this.droppedSyncs = droppedSyncs.filter(_ -> subject.syncs());
-      this.rates = plan.rates(capacity);
-    }
-
-    VariantOutcome outcome() {
-      return new VariantOutcome(subject, capacity, trials, plan.slo(), found, droppedSyncs);
-    }
-
-    void measureBlock() throws IOException, InterruptedException {
-      observer.use(plan, recordBytes);
-      int loads = plan.blocks() > 1 ? plan.ratesPerSecond().size() : Integer.MAX_VALUE;
-      // a failed log would fail at other rates too
-      for (int i = 0; i < loads && !(plan.needsCapacity() && failed(_ -> true)); i++) {
-        OptionalLong rate = rates.next();
-        if (rate.isEmpty()) {
-          break;
+  /** All rows are measured at one rate before the next, and each block begins with another row. */
+  private void measureCurve(ProgressLine progress) throws IOException, InterruptedException {
+    long slowest = rows.stream().mapToLong(LoadRow::capacity).min().orElse(0);
+    SequencedMap<LoadRow, RateLadder> ladders = new LinkedHashMap<>();
+    rows.forEach(row -> ladders.put(row, new RateLadder(row.capacity(), slowest)));
+    progress.expect(
+        (int) ladders.values().stream().mapToLong(it -> it.expectedLoads(plan.blocks())).sum());
+    progress.restartClock();
+    List<LoadRow> order = new ArrayList<>(rows);
+    for (int block = 0; block < plan.blocks(); block++) {
+      for (long rate : RoundRates.all().toArray()) {
+        for (LoadRow row : order) {
+          row.measureStep(ladders.get(row), block, rate);
         }
-        measure(rate.getAsLong());
       }
-      if (plan.compares() && plan.searches() && !failed(_ -> true)) {
-        compareAtFoundRate();
-      }
+      Collections.rotate(order, -1);
     }
-
-    private boolean failed(LongPredicate atRate) {
-      return trials.stream()
-          .anyMatch(
-              it -> it.observation().status() == Status.FAILED && atRate.test(it.ratePerSecond()));
-    }
-
-    private void measure(long rate) throws IOException, InterruptedException {
-      if (plan.blocks() > 1 && failed(it -> it == rate)) {
-        return; // a stuck log would hold up every block
-      }
-      long windowNs = plan.windowNs(rate);
-      trials.add(
-          plan.compares() && !plan.searches()
-              ? observer.compare(subject, trials.size(), rate, capacity, windowNs)
-              : observer.observe(subject, rate, capacity, windowNs));
-      rates.ended(trials.getLast().passed(slo));
-      found = rates.found();
-    }
-
-    private void compareAtFoundRate() throws IOException, InterruptedException {
-      // If no rate meets the objective, a tiny one would have too few commits to say why.
-      long rate = found.orElse(LoadPlan.roundedRate(capacity * LoadPlan.COMPARED_PERCENT / 100.0));
-      for (int block = 0; block < SeparateDisk.MIN_BLOCKS; block++) {
-        trials.add(observer.compare(subject, block, rate, capacity, plan.windowNs(rate)));
-        found = trials.getLast().passed(slo) ? found : OptionalLong.empty();
-      }
+    for (LoadRow row : plan.searches() ? rows : List.<LoadRow>of()) {
+      row.searchBetweenSteps();
     }
   }
 }

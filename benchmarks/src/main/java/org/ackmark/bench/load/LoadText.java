@@ -10,14 +10,18 @@ import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.answer.CurveTable;
 import org.ackmark.results.answer.OverriddenSettings;
 import org.ackmark.results.answer.SizeLatencies;
+import org.ackmark.results.crash.Losses;
+import org.ackmark.results.crash.ReplicaLosses;
+import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.table.LoadTable;
 import org.ackmark.results.table.MachineLine;
 import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.text.Document;
-import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.tradeoff.LoadRanking;
+import org.ackmark.results.tradeoff.LossEvidence;
 
 /** Renders the plan and the results of {@code ackmark load} as text. Has no side effects. */
 final class LoadText {
@@ -25,9 +29,10 @@ final class LoadText {
 
   static String announcement(LoadPlan plan) {
     int rates = plan.ratesPerVariant() / plan.blocks();
-    boolean open = plan.ratesPerSecond().isEmpty();
     long windowNs = plan.scenario().windowNs(plan.windowNs());
-    boolean longer = plan.ratesPerSecond().stream().anyMatch(it -> plan.windowNs(it) > windowNs);
+    boolean longer =
+        (plan.drawsCurve() && plan.lengthens())
+            || plan.ratesPerSecond().stream().anyMatch(it -> plan.windowNs(it) > windowNs);
     return "open loop%s: %s, %s%s for %s%s, about %s%s%s"
         .formatted(
             plan.store() ? " of puts" : "",
@@ -38,7 +43,7 @@ final class LoadText {
                     : plan.shards().isEmpty() && plan.smallerRecordBytes().isEmpty()
                         ? "variant"
                         : "configuration"),
-            plan.searches() ? "about " : open && !plan.compares() ? "up to " : "",
+            plan.searches() || plan.drawsCurve() ? "about " : "",
             Quantities.count(rates, plan.compares() ? "load" : "rate"),
             (longer ? "at least " : "") + Quantities.exactTime(windowNs),
             rates == 1 ? "" : " each",
@@ -73,7 +78,7 @@ final class LoadText {
         ? "maximum throughput, then the highest rate with " + plan.slo().get()
         : plan.compares()
             ? "maximum throughput, then " + LoadPlan.COMPARED_PERCENT + " % of it"
-            : "maximum throughput, then rates from 10 % to 110 % of it";
+            : "maximum throughput, then rates from a light load up to it";
   }
 
   static String capacity(LoadPlan plan, String name, long perSecond) {
@@ -85,7 +90,29 @@ final class LoadText {
         plan.bound());
   }
 
-  static String render(LoadOutcome outcome, TableStyle style) {
+  static Document document(LoadOutcome outcome, boolean verbose) {
+    Document text = outcome.plan().drawsCurve() ? curve(outcome, verbose) : tables(outcome);
+    OverriddenSettings.of(outcome.observations(), label -> label).forEach(text::warning);
+    return text.add(BackgroundComparison.document(outcome.background())).space();
+  }
+
+  private static Document curve(LoadOutcome outcome, boolean verbose) {
+    LossEvidence evidence =
+        new LossEvidence(
+            Losses.unknown(), ReplicaLosses.NONE, RunDirectory.open(outcome.results()).findings());
+    Document text =
+        new CurveTable(outcome.names(), outcome.observations(), evidence)
+            .document(
+                outcome.objectives(),
+                MachineLine.in(outcome.results(), outcome.observations()),
+                verbose);
+    outcome
+        .variants()
+        .forEach(it -> new VariantText(outcome.plan(), outcome.name(it), it, text).addSizes());
+    return outcome.variants().isEmpty() ? text.paragraph("No rate was tried.") : text;
+  }
+
+  private static Document tables(LoadOutcome outcome) {
     Document text = new Document();
     outcome.objectives().forEach(it -> text.strong(it.sentence()));
     outcome.comparison().ifPresent(text::strong);
@@ -112,9 +139,7 @@ final class LoadText {
     if (outcome.variants().isEmpty() && outcome.background().isEmpty()) {
       text.paragraph("No rate was tried.");
     }
-    text.add(LoadTable.untried(outcome.observations()));
-    OverriddenSettings.of(outcome.observations(), label -> label).forEach(text::warning);
-    return text.add(BackgroundComparison.document(outcome.background())).space().render(style);
+    return text.add(LoadTable.untried(outcome.observations()));
   }
 
   private record VariantText(LoadPlan plan, String name, VariantOutcome outcome, Document text) {

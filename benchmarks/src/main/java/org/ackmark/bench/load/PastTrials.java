@@ -2,6 +2,7 @@ package org.ackmark.bench.load;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.BackgroundPlace;
@@ -30,31 +31,36 @@ final class PastTrials {
     return left.isEmpty();
   }
 
-  /** Returns whether the next observation is of this log, at any rate. Drops all if not. */
-  boolean continueWith(LogSpec subject) {
-    return !isEmpty()
-        && continueWith(
-            subject,
-            RateTrial.ratePerSecond(next()),
-            plan.compares() ? BackgroundPlace.of(next().point()) : BackgroundPlace.ALONE);
+  /**
+   * Returns the first remaining observation of this log, at any rate. One without a rate says why
+   * the log was not measured, and is removed.
+   */
+  Optional<Observation> firstOf(LogSpec subject) {
+    Optional<Observation> first =
+        left.stream()
+            .filter(it ->
+                isOf(
+                    it,
+                    subject,
+                    RateTrial.ratePerSecond(it),
+                    plan.compares() ? BackgroundPlace.of(it.point()) : BackgroundPlace.ALONE))
+            .findFirst();
+    first.filter(it -> RateTrial.ratePerSecond(it) == 0).ifPresent(left::remove);
+    return first;
   }
 
   /** Returns whether the next observation is of this log at this rate. Drops all if not. */
   boolean continueWith(LogSpec subject, long ratePerSecond, BackgroundPlace place) {
-    if (!isEmpty()
-        && !next()
-            .point()
-            .equals(
-                LoadMetrics.point(
-                    plan.withScenario(plan.scenario().in(place)), subject, ratePerSecond))) {
+    if (!isEmpty() && !isOf(left.element(), subject, ratePerSecond, place)) {
       left.clear();
     }
     return !isEmpty();
   }
 
-  /** Returns the next observation, and keeps it. There must be one. */
-  Observation next() {
-    return left.element();
+  private boolean isOf(
+      Observation past, LogSpec subject, long ratePerSecond, BackgroundPlace place) {
+    LoadPlan placed = plan.withScenario(plan.scenario().in(place));
+    return past.point().equals(LoadMetrics.point(placed, subject, ratePerSecond));
   }
 
   /** Returns the next observation, and removes it. There must be one. */

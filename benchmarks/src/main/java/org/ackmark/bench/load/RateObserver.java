@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import org.ackmark.bench.input.Label;
@@ -70,8 +71,12 @@ public final class RateObserver implements AutoCloseable {
    * rates do not depend on it, and empty if the log can't be loaded; an observation then says why.
    */
   public OptionalLong capacity(LogSpec subject) throws IOException, InterruptedException {
-    if (past.continueWith(subject)) {
-      return pastCapacity();
+    Optional<Observation> earlier = past.firstOf(subject);
+    if (earlier.isPresent()) {
+      return RateTrial.ratePerSecond(earlier.get()) == 0
+          ? OptionalLong.empty()
+          : OptionalLong.of(
+              earlier.get().metrics().getOrDefault(LoadMetrics.CAPACITY, 0.0).longValue());
     }
     progress.pause("probing the device");
     String refused =
@@ -103,15 +108,6 @@ public final class RateObserver implements AutoCloseable {
     long capacity = Math.max(1, Math.round(estimate.achievedPerSecond()));
     progress.note(LoadText.capacity(plan, title(subject), capacity));
     return OptionalLong.of(capacity);
-  }
-
-  private OptionalLong pastCapacity() {
-    if (RateTrial.ratePerSecond(past.next()) == 0) {
-      past.take();
-      return OptionalLong.empty();
-    }
-    return OptionalLong.of(
-        past.next().metrics().getOrDefault(LoadMetrics.CAPACITY, 0.0).longValue());
   }
 
   private void keep(Observation observation) {

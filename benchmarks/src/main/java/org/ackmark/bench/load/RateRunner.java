@@ -11,6 +11,7 @@ import org.ackmark.bench.machine.PageCache;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.measure.Worker;
@@ -38,6 +39,8 @@ final class RateRunner implements AutoCloseable {
 
   /** The lower bits of a seed differ by shard and by the round of the warm-up. */
   private static final int REPETITION_SHIFT = 48;
+
+  private static final WarmUp REPEATED_STEP = WarmUp.fixed(300_000_000);
 
   private final Recording recording;
   private final WarmWorkers workers;
@@ -114,7 +117,8 @@ final class RateRunner implements AutoCloseable {
                     ? assignment.withWarmUpBytes(
                         log.replicas() * plan.warmUpBytes(log, ratePerSecond))
                     : assignment,
-                TrialRules.of(plan.warmUp(), !plan.grows(log))
+                TrialRules.of(
+                        isWarm(log, repetition) ? REPEATED_STEP : plan.warmUp(), !plan.grows(log))
                     .withPaysWriteBack(plan.paysWriteBack(log))
                     .with(
                         scenario.onShards(log.shards()),
@@ -134,6 +138,16 @@ final class RateRunner implements AutoCloseable {
         ObservationFactory.examined(result.trial(), log, folder, recording.results());
     recording.settle(List.of(folder));
     return new Ended(result.with(trial), prepared);
+  }
+
+  /** Returns whether a running JVM has already compiled all that this step of a curve needs. */
+  private boolean isWarm(LogSpec log, long repetition) throws IOException {
+    return plan.drawsCurve()
+        && plan.warmUp().automatic()
+        && repetition > 0
+        && log.recycles()
+        && log.replication().isEmpty()
+        && workers.of(log).running();
   }
 
   private LoadResult call(LogSpec log, LoadMain.Request request)

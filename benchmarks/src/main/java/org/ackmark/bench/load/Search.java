@@ -22,7 +22,11 @@ final class Search implements Rates {
   private static final int MAX_STEPS_DOWN = 6;
   private static final int PASSES_NEEDED = 2;
 
+  /** Half of this rate is the lowest at which the longest window has a p99. */
+  private static final long LOWEST_WITH_P99 = 40;
+
   private final long firstGuess;
+  private final long lowest; // it gives up when this rate fails
   private long passed; // highest rate that passed; 0 for none
   private long failed; // lowest rate that failed; 0 for none
   private long rate;
@@ -34,6 +38,16 @@ final class Search implements Rates {
   /** Creates a search that begins at half of the capacity. */
   Search(long capacityPerSecond) {
     this.firstGuess = roundedRate(capacityPerSecond / 2.0);
+    this.lowest = Math.max(1, firstGuess / WIDEST);
+  }
+
+  /** Creates a search between two steps of a curve; 0 if no step passed, or none failed. */
+  Search(long capacityPerSecond, long passed, long failed) {
+    this.firstGuess = roundedRate(capacityPerSecond / 2.0);
+    this.lowest = Math.max(LOWEST_WITH_P99, firstGuess / WIDEST);
+    this.passed = passed;
+    this.failed = failed;
+    decide();
   }
 
   @Override
@@ -71,7 +85,11 @@ final class Search implements Rates {
     } else {
       failed = rate;
     }
-    ended = passed == 0 && (failed == 1 || failed * WIDEST <= firstGuess);
+    decide();
+  }
+
+  private void decide() {
+    ended = passed == 0 && failed <= lowest;
     if (isNarrow()) {
       confirming = true;
       rate = passed;

@@ -4,7 +4,7 @@
  *
  * <pre>
  *   LoadSession ── LoadPlan, environment checks, result files
- *      ├── Rates (GivenRates, Search): chooses the next rate
+ *      ├── LoadRow ── RateLadder, Rates (GivenRates, Search): choose the next rate
  *      └── RateObserver ── RateRunner ── LoadMain, in a worker ── Trial
  *             └── LoadMetrics, RateVerdict        OpenLoad ── OpenLoop, InFlight
  *                                                 MachineWatch, WatchedDisk ── Attribution

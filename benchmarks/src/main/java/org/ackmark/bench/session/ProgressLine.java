@@ -35,6 +35,11 @@ public final class ProgressLine {
     total = done + left;
   }
 
+  /** Leaves the time so far out of the estimate, because it was spent on preparations. */
+  public void restartClock() {
+    startNs = System.nanoTime();
+  }
+
   /** Adds the time of what follows the observations to the time that is left. */
   public ProgressLine followedBy(long ns) {
     laterNs = ns;
@@ -83,7 +88,7 @@ public final class ProgressLine {
 
   private String line(int number, String title) {
     String head =
-        total == 0 ? "[" + number + "]" : "[" + number + "/" + total + "] " + left() + " |";
+        total < number ? "[" + number + "]" : "[" + number + "/" + total + "] " + left() + " |";
     return head + " " + title + lastResult;
   }
 

@@ -160,8 +160,7 @@ public class ArchitectureTest {
             "Finalists", // ranks single windows during a run
             "CostRuns", // pairs the blocks of a row with those of drivers
             "SeriesReader", // for other metrics than the rate
-            "LoadRanking", // the rates of these two are given
-            "LoadCurve",
+            "Row", // of a LoadRanking, whose rates are given
             "OverriddenSettings", // these four show no rate of a closed loop
             "WorkingVariants",
             "RunReader",

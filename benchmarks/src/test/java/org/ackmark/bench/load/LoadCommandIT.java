@@ -89,12 +89,12 @@ class LoadCommandIT {
   }
 
   @Test
-  void shouldTakeSeveralBlocksOnlyToCompareAtGivenRates() throws IOException {
+  void shouldTakeSeveralBlocksOnlyToCompareOrForACurve() throws IOException {
     assertEquals(4, dryRun("--rate", "1k/s", "--variant", "group,sync").get("blocks").intValue());
     assertEquals(
         4, dryRun("--rate", "1k/s", "--record-bytes", "4KiB,128B").get("blocks").intValue());
     assertEquals(1, dryRun("--rate", "1k/s").get("blocks").intValue());
-    assertEquals(1, dryRun("--variant", "group,sync").get("blocks").intValue());
+    assertEquals(3, dryRun("--variant", "group,sync").get("blocks").intValue());
   }
 
   @Test
@@ -118,7 +118,7 @@ class LoadCommandIT {
   void shouldShowWhatItWouldDoAndTouchNothing() {
     Invocation invocation = Invocation.of("load", "--dry-run", "--dir", "none-at-all");
     assertEquals(ExitCode.OK.code(), invocation.code(), invocation.err());
-    assertTrue(invocation.out().contains("from 10 % to 110 %"), invocation.out());
+    assertTrue(invocation.out().contains("from a light load"), invocation.out());
     assertFalse(Files.exists(Path.of("none-at-all")));
   }
 

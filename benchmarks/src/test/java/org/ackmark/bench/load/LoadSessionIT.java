@@ -41,6 +41,7 @@ import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.text.TableStyle;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LoadSessionIT {
@@ -105,7 +106,7 @@ class LoadSessionIT {
       String table = ResultTable.of(outcome.observations()).render(TableStyle.plain());
       assertTrue(table.contains("2 of 3  written") && table.contains("2 of 3  synced"), table);
       assertTrue(table.contains("ratePerSecond " + RATE), table);
-      String text = LoadText.render(outcome, TableStyle.plain().ascii());
+      String text = LoadText.document(outcome, false).render(TableStyle.plain().ascii());
       assertTrue(text.contains("group 2 of 3 synced: survives power loss"), text);
       assertTrue(
           text.contains("group 2 of 3 written meets the response time objective max<1h"), text);
@@ -196,7 +197,7 @@ class LoadSessionIT {
       assertEquals(kept, outcome.observations().getFirst());
       assertEquals(List.of(300L, 500L), rates(outcome));
       assertEquals(outcome.observations(), results.observations().all());
-      String text = LoadText.render(outcome, TableStyle.plain());
+      String text = LoadText.document(outcome, false).render(TableStyle.plain());
       assertTrue(text.contains("group 300/s") && text.contains("group 500/s"), text);
     }
   }
@@ -226,6 +227,37 @@ class LoadSessionIT {
     }
   }
 
+  @Test
+  @Tag("deep")
+  void shouldMeasureACurveAtCommonRatesAndResumeIt() throws Exception {
+    try (DiskFolder folder = new DiskFolder()) {
+      Path data = Files.createDirectory(folder.path().resolve("data"));
+      Path out = folder.path().resolve("out");
+      LoadPlan plan =
+          plan(data, out, List.of("sync", "mmap"), List.of(), null)
+              .withWindowNs(100 * MS)
+              .withBlocks(2);
+      List<Observation> all = run(plan).observations();
+      RunDirectory results = RunDirectory.reopen(out, Redactor.none());
+      results.write(results.run().ended(RunStatus.INTERRUPTED, "stopped", Instant.now()));
+      Path file = out.resolve(RunDirectory.OBSERVATIONS);
+      Files.write(file, Files.readAllLines(file).subList(0, all.size() - 1));
+
+      LoadOutcome outcome = run(resumed(plan, data, out));
+
+      List<Observation> again = outcome.observations();
+      assertEquals(
+          all.stream().map(Observation::point).toList(),
+          again.stream().map(Observation::point).toList());
+      assertEquals(all.get(all.size() - 2).startedAt(), again.get(all.size() - 2).startedAt());
+      assertEquals(all.get(0).point().params(), all.get(1).point().params());
+      double warmUpMs = all.get(1).metrics().get("warmUpNs") / MS;
+      assertTrue(warmUpMs < 120_000, "the last sync was timed by another clock: " + warmUpMs);
+      String text = LoadText.document(outcome, false).render(TableStyle.plain());
+      assertTrue(text.contains("median of 2 blocks") && text.contains("highest rate"), text);
+    }
+  }
+
   private static List<Long> rates(LoadOutcome outcome) {
     return outcome.variants().getFirst().trials().stream().map(RateTrial::ratePerSecond).toList();
   }
@@ -241,6 +273,7 @@ class LoadSessionIT {
         plan.ratesPerSecond(),
         plan.slo(),
         plan.windowNs(),
+        /* lengthens= */ false,
         plan.warmUp(),
         plan.recordBytes(),
         plan.threads(),
@@ -265,7 +298,7 @@ class LoadSessionIT {
       assertTrue(observation.metrics().get("recordsGivenUp") > 0);
       assertTrue(outcome.missedGivenRate());
       assertEquals(Outcome.NOT_MET, outcome.objective(), "a missed rate meets no objective");
-      assertTrue(LoadText.render(outcome, TableStyle.plain()).contains("  failed"));
+      assertTrue(LoadText.document(outcome, false).render(TableStyle.plain()).contains("  failed"));
     }
   }
 
@@ -297,6 +330,7 @@ class LoadSessionIT {
         rates,
         Optional.ofNullable(slo),
         WINDOW_NS,
+        /* lengthens= */ false,
         WarmUp.fixed(100 * MS),
         1000,
         ThreadKind.CALLBACKS,

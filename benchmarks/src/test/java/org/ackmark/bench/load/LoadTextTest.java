@@ -80,6 +80,7 @@ class LoadTextTest {
         ratesPerSecond,
         slo,
         5_000_000_000L,
+        /* lengthens= */ false,
         WarmUp.fixed(0),
         1024,
         ThreadKind.CALLBACKS,
@@ -139,7 +140,7 @@ class LoadTextTest {
             List.of(group),
             Stream.of(trials).map(RateTrial::observation).toList(),
             List.of());
-    return LoadText.render(outcome, TableStyle.plain().withWidth(width));
+    return LoadText.document(outcome, false).render(TableStyle.plain().withWidth(width));
   }
 
   @Test
@@ -337,6 +338,31 @@ class LoadTextTest {
     String text = render(OptionalLong.of(20_000), trial(20_000, 100_000, RESPONSE, List.of()));
     assertFalse(
         Arrays.stream(text.split("\n")).limit(6).anyMatch(line -> line.length() > 100), text);
+  }
+
+  @Test
+  void shouldMeasureALowRateUntilItHasAP99UnlessTheUserGaveATime() {
+    LoadPlan byDefault = plan(Optional.empty()).withLengthens(true);
+    assertEquals(22_000_000_000L, byDefault.windowNs(50));
+    assertEquals(22, byDefault.stepNs(50, 1_000_000) / 1_000_000_000);
+    assertEquals(8_800_000_000L, byDefault.stepNs(500, 1_000), "a busy queue needs more records");
+    assertEquals(5_000_000_000L, plan(Optional.empty()).stepNs(50, 100));
+  }
+
+  @Test
+  void shouldRepeatAWindowOnlyIfTheSystemTookMemoryAway() {
+    Readings quiet = new Readings().put(Metric.WARM_UP_NS, 1).put(Metric.WARM_UP_COMMITS, 1);
+    assertFalse(
+        result(quiet, Map.of(UsualConditions.PAGE_REPORT_STALL, 900_000L)).hadMemoryTaken());
+    assertTrue(
+        result(quiet, Map.of(UsualConditions.PAGE_REPORT_STALL, 102_000_000L)).hadMemoryTaken());
+    assertTrue(
+        result(quiet.put(Metric.READ_BYTES_PER_SECOND, 116 << 20), Map.of()).hadMemoryTaken());
+  }
+
+  private static LoadResult result(Readings readings, Map<String, Long> counts) {
+    TrialResult trial = new TrialResult(null, readings, RESPONSE, null, List.of(), Breakdown.NONE);
+    return new LoadResult(trial, 0, RESPONSE, List.of(), counts, null);
   }
 
   @Test

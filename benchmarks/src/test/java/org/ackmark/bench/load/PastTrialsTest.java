@@ -29,8 +29,8 @@ class PastTrialsTest {
 
   @Test
   void shouldNotTakeTheCapacityOfAnotherQuorum() {
-    assertFalse(past(majority).continueWith(all));
-    assertTrue(past(majority).continueWith(majority));
+    assertFalse(past(majority).firstOf(all).isPresent());
+    assertTrue(past(majority).firstOf(majority).isPresent());
   }
 
   @Test
@@ -49,13 +49,15 @@ class PastTrialsTest {
   @Test
   void shouldDropWhatFollowsATrialThatDoesNotFit() {
     PastTrials past = past(majority);
-    past.continueWith(all);
-    assertFalse(past.continueWith(majority));
+    past.continueWith(all, RATE, BackgroundPlace.ALONE);
+    assertFalse(past.continueWith(majority, RATE, BackgroundPlace.ALONE));
   }
 
   @Test
   void shouldKnowTheCapacityOfALogWhoseLoadFailed() {
-    assertEquals(CAPACITY, past(majority).next().metrics().get(LoadMetrics.CAPACITY));
+    assertEquals(
+        CAPACITY,
+        past(majority).firstOf(majority).orElseThrow().metrics().get(LoadMetrics.CAPACITY));
   }
 
   private PastTrials past(LogSpec subject) {
@@ -80,6 +82,7 @@ class PastTrialsTest {
         List.of(),
         Optional.empty(),
         1_000_000,
+        /* lengthens= */ false,
         WarmUp.fixed(0),
         1000,
         ThreadKind.CALLBACKS,

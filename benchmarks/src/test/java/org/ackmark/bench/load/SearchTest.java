@@ -97,17 +97,16 @@ class SearchTest {
   }
 
   @Test
-  void shouldSweepToBeyondTheCapacity() {
-    List<Long> tried = tried(GivenRates.sweep(48_123), _ -> true);
-    assertEquals(GivenRates.SWEEP_LENGTH, tried.size());
-    assertEquals(4_810, tried.getFirst());
-    assertEquals(52_900, tried.getLast());
+  void shouldSearchOnlyBetweenTheStepsOfACurve() {
+    Search search = new Search(700_000, 5_000, 10_000);
+    List<Long> tried = tried(search, rate -> rate <= 8_400);
+    assertTrue(tried.stream().allMatch(rate -> rate > 5_000 && rate < 10_000), tried::toString);
+    assertEquals(8_400, search.found().orElseThrow(), 420);
   }
 
   @Test
-  void shouldEndASweepAfterTwoMissesInARow() {
-    List<Long> tried = tried(GivenRates.sweep(1000), rate -> rate < 600 && rate != 400);
-    assertEquals(List.of(100L, 250L, 400L, 550L, 700L, 800L), tried);
+  void shouldNotSearchBelowACurveAtRatesThatHaveNoP99() {
+    assertEquals(List.of(25L), tried(new Search(200, 0, 50), _ -> false));
   }
 
   @ParameterizedTest

@@ -1,20 +1,19 @@
 package org.ackmark.results.answer;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
-import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.tradeoff.LoadNames;
 import org.ackmark.results.tradeoff.LoadRanking;
+import org.ackmark.results.tradeoff.LoadRanking.Row;
 import org.ackmark.results.verdict.CountedSyncs;
 
 /**
@@ -22,7 +21,7 @@ import org.ackmark.results.verdict.CountedSyncs;
  *
  * @param steps by rising rate; not empty
  */
-public record LoadCurve(String name, List<Summary> steps) {
+public record LoadCurve(String name, List<Row> steps) {
   private static final int MAX_NAMED = 4;
 
   /** Returns the curves of a load, the safest first. A log that skipped syncs has none. */
@@ -31,19 +30,13 @@ public record LoadCurve(String name, List<Summary> steps) {
     if (offered.stream().anyMatch(it -> BackgroundPlace.of(it.point()) != BackgroundPlace.ALONE)) {
       return List.of(); // such a run asks another question
     }
-    List<LoadCurve> curves = new ArrayList<>();
-    Groups.by(Summary.of(offered), it -> LoadNames.withoutRate(it.point()))
-        .forEach((row, steps) ->
-            curves.add(
-                new LoadCurve(
-                    names.of(row),
-                    steps.stream()
-                        .sorted(Comparator.comparingDouble(it -> it.point().offeredPerSecond()))
-                        .toList())));
-    curves.sort(
-        Comparator.comparing(
-            it -> it.steps.getFirst().point().guarantee(), Comparator.reverseOrder()));
-    return curves;
+    return Groups.by(Row.of(offered), it -> LoadNames.withoutRate(it.point())).values().stream()
+        .map(steps ->
+            new LoadCurve(
+                names.of(steps.getFirst().point()),
+                steps.stream().sorted(Comparator.comparingLong(Row::rate)).toList()))
+        .sorted(Comparator.comparing(it -> it.point().guarantee(), Comparator.reverseOrder()))
+        .toList();
   }
 
   private static List<Observation> offered(List<Observation> observations) {
@@ -54,8 +47,10 @@ public record LoadCurve(String name, List<Summary> steps) {
   }
 
   /**
-   * Returns one sentence that compares the logs; empty for fewer than two. At given rates, it ranks
-   * them under the heaviest load that one sustains. Otherwise it has the highest rate of each.
+   * Returns the answer of a load; empty for a single log that was measured once at each rate. At
+   * given rates, it ranks the logs under the heaviest load that one sustains. On a ladder of rates,
+   * it says which is best in which range. Earlier versions had no common rates, and get the highest
+   * rate of each.
    */
   public static Optional<String> comparison(LoadNames names, List<Observation> observations) {
     List<LoadCurve> curves = of(names, observations);
@@ -68,47 +63,75 @@ public record LoadCurve(String name, List<Summary> steps) {
               .orElse(all.getFirst())
               .sentence());
     }
-    return curves.size() < 2
+    List<LoadCurve> held = rivals(names, curves);
+    if (names.hasLadder() && held.size() > 1) {
+      return Optional.of(new BestRanges(held).sentences());
+    }
+    return curves.size() < (names.hasLadder() ? 1 : 2)
         ? Optional.empty()
         : Optional.of(
             Phrases.first(MAX_NAMED, "; ", curves.stream().map(LoadCurve::words).toList()) + ".");
   }
 
-  /** Returns null if a step has too few commits for a p99. */
-  public static Double p99Ns(Summary step) {
-    return step.metrics().get(Metric.RESPONSE_P99_NS.label());
+  /** Several logs are compared only at one record size, the largest. */
+  private static List<LoadCurve> rivals(LoadNames names, List<LoadCurve> curves) {
+    int largest = curves.stream().mapToInt(it -> it.point().recordBytes()).max().orElse(0);
+    boolean oneLog =
+        Groups.by(curves, it -> List.of(it.point().variant(), names.log(it.point()))).size() == 1;
+    return curves.stream()
+        .filter(it -> it.highest().isPresent() && (oneLog || it.point().recordBytes() == largest))
+        .toList();
   }
 
-  public static boolean isSustained(Summary step) {
-    return step.worst() == Status.OK || step.worst() == Status.DISTURBED;
+  /** Returns the point of its lowest rate. */
+  public Point point() {
+    return steps.getFirst().point();
   }
 
-  /** Any success after a missed rate was luck. */
+  public Optional<Row> at(long perSecond) {
+    return steps.stream().filter(it -> it.rate() == perSecond).findFirst();
+  }
+
+  /**
+   * Returns the highest step that was sustained in every block. After a miss, a single success may
+   * be luck.
+   */
+  public Optional<Row> highest() {
+    long steady = steps.stream().takeWhile(Row::sustained).count();
+    return steps.reversed().stream()
+        .filter(it -> it.sustained() && (it.blocks().size() > 1 || steps.indexOf(it) < steady))
+        .findFirst();
+  }
+
+  /** Returns the heaviest load that was missed above the {@link #highest}; empty if none was. */
+  public Optional<Row> overload() {
+    long held = highest().map(Row::rate).orElse(0L);
+    return steps.reversed().stream()
+        .filter(it -> it.rate() > held && it.summary().worst() == Status.MISSED)
+        .findFirst();
+  }
+
   private String words() {
-    List<Summary> held = steps.stream().takeWhile(LoadCurve::isSustained).toList();
-    if (held.isEmpty()) {
-      return "%s %s %s"
-          .formatted(
-              name,
-              steps.getFirst().worst() == Status.MISSED ? "cannot sustain" : "has no result at",
-              rate(steps.getFirst()));
+    Row lowest = steps.getFirst();
+    Row highest = highest().orElse(null);
+    if (highest == null) {
+      boolean missed = lowest.summary().worst() == Status.MISSED;
+      return name + (missed ? " cannot sustain " : " has no result at ") + rate(lowest);
     }
-    Summary highest = held.getLast();
-    Summary lowest = held.getFirst();
     return name
         + " sustains "
         + rate(highest)
-        + (p99Ns(highest) == null ? "" : " with a p99 of " + time(highest))
-        + (held.size() == 1 || p99Ns(lowest) == null
+        + (highest.p99Ns() == null ? "" : " with a p99 of " + time(highest))
+        + (highest.equals(lowest) || lowest.p99Ns() == null || !lowest.sustained()
             ? ""
             : ", and %s with %s".formatted(rate(lowest), time(lowest)));
   }
 
-  private static String time(Summary step) {
-    return Quantities.time(p99Ns(step)) + (step.trusted() ? "" : " (disturbed)");
+  private static String time(Row step) {
+    return Quantities.time(step.p99Ns()) + (step.summary().trusted() ? "" : " (disturbed)");
   }
 
-  private static String rate(Summary step) {
-    return Quantities.rate(step.point().offeredPerSecond()) + "/s";
+  private static String rate(Row step) {
+    return Quantities.rate(step.rate()) + "/s";
   }
 }

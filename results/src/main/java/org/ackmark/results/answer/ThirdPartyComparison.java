@@ -49,7 +49,11 @@ public final class ThirdPartyComparison {
 
   private ThirdPartyComparison(List<Pair> pairs) {
     this.pairs = pairs;
-    this.family = new RatioFamily(pairs.stream().map(Pair::ratio).toList());
+    // Any of the rivals might have been the fastest.
+    this.family =
+        new RatioFamily(
+            pairs.stream().map(Pair::ratio).toList(),
+            pairs.stream().mapToInt(it -> it.rivals.size()).sum());
   }
 
   /**

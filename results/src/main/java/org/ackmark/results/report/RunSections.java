@@ -1,15 +1,18 @@
 package org.ackmark.results.report;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Fault;
 import org.ackmark.results.Labelled;
+import org.ackmark.results.Objective;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Run;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.answer.CurveTable;
 import org.ackmark.results.answer.LoadCurve;
 import org.ackmark.results.answer.OverriddenSettings;
 import org.ackmark.results.answer.SizeLatencies;
@@ -135,6 +138,10 @@ public record RunSections(
   private Document tables(boolean verbose) {
     if (isOffered()) { // the command run offers a load only after a race
       LoadNames names = LoadNames.of(run.profile(), observations);
+      if (names.hasLadder()) {
+        List<Objective> objectives = Objects.requireNonNullElse(run.objectives(), List.of());
+        return new CurveTable(names, observations, evidence).document(objectives, machine, verbose);
+      }
       return run.command().indexOf("run") == 0
           ? OpenLoadTable.document(names, observations)
           : LoadTable.of(run, observations, LoadCurve.comparison(names, observations), machine);

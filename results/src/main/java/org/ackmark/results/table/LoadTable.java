@@ -115,7 +115,7 @@ public record LoadTable(List<Observation> trials) {
   }
 
   /** Describes the records and their arrivals. */
-  Document workload() {
+  public Document workload() {
     Point point = trials.getFirst().point();
     boolean oneSize =
         trials.stream().allMatch(it -> it.point().recordBytes() == point.recordBytes());
@@ -187,7 +187,7 @@ public record LoadTable(List<Observation> trials) {
   }
 
   /** Returns the notes on replicas and shards. */
-  Document setup() {
+  public Document setup() {
     Document text = new Document();
     List<Point> replicated =
         trials.stream()

@@ -25,6 +25,11 @@ public record LoadNames(JsonNode profile, List<Point> points) {
         profile, observations.stream().map(Observation::point).distinct().toList());
   }
 
+  /** Returns whether the load chose its rates, and measured all rows at them in several blocks. */
+  public boolean hasLadder() {
+    return profile.has(LoadRanking.BLOCKS) && profile.path("ratesPerSecond").isEmpty();
+  }
+
   /** Returns a name such as {@code group 2 of 3 (maxDelay 1 ms, record 4 KiB)}. */
   public String of(Point point) {
     List<String> settings =

@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
+import org.ackmark.results.StoredObjective;
 import org.ackmark.results.stats.PairedRatio;
+import org.ackmark.results.stats.RatioFamily;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.Summary;
 import org.ackmark.results.text.Phrases;
@@ -27,20 +28,33 @@ public record LoadRanking(List<Row> rows, LoadNames names) {
   /** The field of a plan that measures each rate in several blocks. */
   public static final String BLOCKS = "blocks";
 
-  /** Two rows are equally fast if the whole interval of their ratio is within this factor. */
-  private static final double EQUAL_WITHIN = 1.1;
-
   private static final int MAX_NAMED = 2;
 
   /** One log at one rate, with its measurement of each block. */
   public record Row(Summary summary, List<Observation> blocks) {
+    /** Returns a row for each point, in the order of their first observations. */
+    public static List<Row> of(List<Observation> observations) {
+      return Groups.by(observations, Observation::point).values().stream()
+          .map(blocks -> new Row(Summary.of(blocks).getFirst(), blocks))
+          .toList();
+    }
+
+    public long rate() {
+      return (long) point().offeredPerSecond();
+    }
+
     public Point point() {
       return summary.point();
     }
 
     /** Returns the median of the blocks; null if they had too few commits. */
     public Double p99Ns() {
-      return summary.metrics().get(Metric.RESPONSE_P99_NS.label());
+      return ns(StoredObjective.P99);
+    }
+
+    /** Like {@link #p99Ns}, for a statistic such as {@code p50}. */
+    public Double ns(String statistic) {
+      return summary.metrics().get(StoredObjective.metric(statistic));
     }
 
     public boolean sustained() {
@@ -49,10 +63,15 @@ public record LoadRanking(List<Row> rows, LoadNames names) {
 
     /** Returns the p99 values behind the median, by the number of their block. */
     public Map<Integer, Double> p99NsByBlock() {
+      return nsByBlock(StoredObjective.P99);
+    }
+
+    /** Like {@link #p99NsByBlock}, for a statistic such as {@code p50}. */
+    public Map<Integer, Double> nsByBlock(String statistic) {
       List<Observation> used = Summary.used(blocks);
       Map<Integer, Double> values = new HashMap<>();
       for (int block = 0; block < blocks.size(); block++) {
-        Double ns = blocks.get(block).metrics().get(Metric.RESPONSE_P99_NS.label());
+        Double ns = blocks.get(block).metrics().get(StoredObjective.metric(statistic));
         if (ns != null && used.contains(blocks.get(block))) {
           values.put(block, ns);
         }
@@ -76,8 +95,7 @@ public record LoadRanking(List<Row> rows, LoadNames names) {
    */
   public static List<LoadRanking> of(LoadNames names, List<Observation> observations) {
     List<Row> all =
-        Groups.by(observations, Observation::point).values().stream()
-            .map(blocks -> new Row(Summary.of(blocks).getFirst(), blocks))
+        Row.of(observations).stream()
             .filter(row -> row.point().offeredPerSecond() > 0)
             .sorted(
                 Comparator.comparingDouble((Row row) -> row.point().offeredPerSecond())
@@ -106,7 +124,7 @@ public record LoadRanking(List<Row> rows, LoadNames names) {
 
   /** Returns the offered rate, such as {@code 5,000/s}. */
   public String rate() {
-    return Quantities.number((long) rows.getFirst().point().offeredPerSecond()) + "/s";
+    return Quantities.number(rows.getFirst().rate()) + "/s";
   }
 
   /** Returns one sentence, which claims only the differences that the blocks support. */
@@ -136,7 +154,10 @@ public record LoadRanking(List<Row> rows, LoadNames names) {
   }
 
   private boolean slower(Row row) {
-    return ratio(row).filter(PairedRatio::above).isPresent();
+    RatioFamily family =
+        RatioFamily.toBestOf(
+            rows.size(), rows.stream().skip(1).flatMap(it -> ratio(it).stream()).toList());
+    return ratio(row).filter(it -> it.above() && family.differs(it)).isPresent();
   }
 
   private String clause(Row row) {
@@ -154,9 +175,7 @@ public record LoadRanking(List<Row> rows, LoadNames names) {
     if (slower(row)) {
       return "it is higher for ROWS";
     }
-    return ratio(row)
-            .filter(it -> it.low() >= 1 / EQUAL_WITHIN && it.high() <= EQUAL_WITHIN)
-            .isPresent()
+    return ratio(row).filter(RatioFamily::isSame).isPresent()
         ? "it is the same within 10 % for ROWS"
         : "it is too noisy to say whether it differs for ROWS";
   }

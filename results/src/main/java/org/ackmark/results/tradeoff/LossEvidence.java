@@ -33,6 +33,9 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
   /** No copy is left, which needs no test. */
   private static final RowLoss ALL = claim(Extent.ALL, null).withCheck(Check.CONFIRMED);
 
+  private static final RowLoss DROPPED =
+      claim(Extent.UNBOUNDED, LossLabels.SYNCS_DROPPED).withCheck(Check.CONFIRMED);
+
   /** Returns what the log of one point loses. Too few syncs in any block break its guarantee. */
   public Survival of(List<Observation> ofPoint) {
     return of(
@@ -46,11 +49,37 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
   public Survival of(Observation observation) {
     RowTests tests = new RowTests(observation, alone, replicated);
     Point point = observation.point();
-    Extent killed = point.guarantee() == Guarantee.NOTHING ? Extent.UNBOUNDED : Extent.NONE;
-    RowLoss process = tests.inMemory() ? ALL : tests.check(Failure.PROCESS, claim(killed, null));
+    RowLoss process = tests.inMemory() ? ALL : tests.check(Failure.PROCESS, processClaim(point));
     RowLoss power = tests.inMemory() ? ALL : powerLoss(point, tests);
     RowLoss away = machineLoss(point, tests);
     return new Survival(process, power, away, mayFail(point, tests, power, away));
+  }
+
+  /** Returns what the log of an observation loses by its design, as if tests had confirmed that. */
+  public Survival byDesign(Observation observation) {
+    RowTests tests = new RowTests(observation, Losses.unknown(), ReplicaLosses.NONE);
+    Point point = observation.point();
+    RowLoss power = dropsSyncs(point) ? DROPPED : powerClaim(point, tests);
+    RowLoss away =
+        Replication.of(point)
+            .filter(on -> on.replicas() > 1)
+            .map(LossEvidence::withoutLeader)
+            .orElse(ALL);
+    return new Survival(
+        tests.inMemory() ? ALL : processClaim(point).withCheck(Check.CONFIRMED),
+        tests.inMemory() ? ALL : power.withCheck(Check.CONFIRMED),
+        away.withCheck(Check.CONFIRMED),
+        null);
+  }
+
+  private static RowLoss processClaim(Point point) {
+    return claim(point.guarantee() == Guarantee.NOTHING ? Extent.UNBOUNDED : Extent.NONE, null);
+  }
+
+  private static RowLoss powerClaim(Point point, RowTests tests) {
+    return point.guarantee() == Guarantee.POWER_LOSS
+        ? claim(Extent.NONE, null)
+        : tests.limit().map(it -> bounded(point, it)).orElse(claim(Extent.UNBOUNDED, null));
   }
 
   private static MayFail mayFail(Point point, RowTests tests, RowLoss power, RowLoss away) {
@@ -83,14 +112,8 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
   }
 
   private RowLoss powerLoss(Point point, RowTests tests) {
-    RowLoss claim =
-        point.guarantee() == Guarantee.POWER_LOSS
-            ? claim(Extent.NONE, null)
-            : tests.limit().map(it -> bounded(point, it)).orElse(claim(Extent.UNBOUNDED, null));
-    RowLoss tested = tests.check(Failure.POWER, claim);
-    return dropsSyncs(point) && tested.check() != Check.BROKEN
-        ? claim(Extent.UNBOUNDED, LossLabels.SYNCS_DROPPED).withCheck(Check.CONFIRMED)
-        : tested;
+    RowLoss tested = tests.check(Failure.POWER, powerClaim(point, tests));
+    return dropsSyncs(point) && tested.check() != Check.BROKEN ? DROPPED : tested;
   }
 
   private static RowLoss bounded(Point point, LossBound limit) {

@@ -121,6 +121,24 @@ class TuneReportTest {
   }
 
   @Test
+  void shouldPlotTheLimitedPercentileAndAnObjectiveFarAboveIt() {
+    Point point = new Point("0", 0L, 300_000, 14_000_000, 1, true, true, 700_000L);
+    TuneResult result =
+        result()
+            .withBounds("p95<50ms")
+            .withSettings(List.of(result().best().withLimitedNs(600_000L)))
+            .withCurves(List.of(new KnobCurve("maxDelay", "group", 2_000, List.of(point))));
+    ParsedPage page = page(result);
+    String knobs = page.byId("knobs").orElseThrow().getTextContent();
+    assertTrue(
+        knobs.contains("maxDelay 0: p95 700 µs") && knobs.contains("objective: p95 of 50 ms"),
+        knobs);
+    String settings = page.byId("tune").orElseThrow().getTextContent();
+    assertTrue(
+        settings.contains("p95 600 µs in 8") && settings.contains("required: p95<50ms"), settings);
+  }
+
+  @Test
   void shouldReadWhatItHasWritten() {
     Path run = SampleRun.many(folder.resolve("run"), 2);
     RunDirectory directory = RunDirectory.reopen(run, Redactor.none());

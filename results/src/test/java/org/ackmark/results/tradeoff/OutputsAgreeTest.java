@@ -20,10 +20,17 @@ import org.ackmark.results.Point;
 import org.ackmark.results.PointName;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Quartiles;
+import org.ackmark.results.baseline.BaselineStore;
+import org.ackmark.results.compare.Effect;
+import org.ackmark.results.compare.Margin;
+import org.ackmark.results.compare.Margins;
+import org.ackmark.results.compare.SessionComparison;
 import org.ackmark.results.export.ExportedRun;
 import org.ackmark.results.export.Format;
 import org.ackmark.results.export.Selection;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.history.History;
+import org.ackmark.results.history.Series;
 import org.ackmark.results.machines.Machines;
 import org.ackmark.results.machines.MachinesReader;
 import org.ackmark.results.machines.MachinesTable;
@@ -117,6 +124,29 @@ class OutputsAgreeTest {
     }
     MeasuredDisk disk = disks(run).getFirst();
     assertEquals(rates.get(disk.log().row().point()), disk.log().commitsPerSecond());
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void shouldCompareAndTrackTheRateOfTheTable(long seed) {
+    Path run = new GeneratedRun(seed).writtenTo(folder.resolve("run"), 1);
+    Margins margins = Margins.all(Margin.DEFAULT);
+    Path promoted =
+        new BaselineStore(folder.resolve("baselines")).promote(StoredRun.read(run), "main");
+    List<Effect> effects =
+        SessionComparison.of(
+                List.of(StoredRun.read(promoted)), List.of(StoredRun.read(run)), margins)
+            .judged();
+    List<Series> history = History.read(folder.resolve("baselines"), null, _ -> margins).series();
+    for (Tradeoff row : measured(run)) {
+      Effect effect =
+          effects.stream().filter(it -> it.point().equals(row.point())).findAny().orElseThrow();
+      Series series =
+          history.stream().filter(it -> it.point().equals(row.point())).findAny().orElseThrow();
+      assertEquals(row.perSecond(), effect.base(), 0.01, row::name);
+      assertEquals(row.perSecond(), effect.candidate(), 0.01, row::name);
+      assertEquals(row.perSecond(), series.sessions().getLast().value(), row::name);
+    }
   }
 
   private static double benchfmtMedian(Path run, Point point) {

@@ -37,6 +37,9 @@ public final class Plot {
    */
   public record Spot(double x, double y, boolean hollow, String tooltip) {}
 
+  /** The lowest and the highest of the values that a point sums up. */
+  public record Spread(double x, double low, double high) {}
+
   private record End(String name, SeriesStyle style, double x, double y) {}
 
   /** Creates a plot below its title, with {@code names} pixels for the names on the right. */
@@ -78,6 +81,23 @@ public final class Plot {
       path.jump(x(at) - BIG, end).to(x(at) + BIG, end);
     }
     canvas.path("line thin " + style.colour(), path);
+  }
+
+  /** Shades the area between the lowest and the highest values of a line. */
+  public void band(SeriesStyle style, List<Spread> spreads) {
+    if (spreads.size() > 1) {
+      SvgPath outline = new SvgPath();
+      spreads.forEach(it -> outline.through(x(it.x), y(it.high)));
+      spreads.reversed().forEach(it -> outline.through(x(it.x), y(it.low)));
+      canvas.path("spread " + style.colour(), outline.closed());
+    } else {
+      spreads.forEach(it -> whisker(style, it.x, it.low, it.high));
+    }
+  }
+
+  /** Marks where a line ends, with a dotted line over the whole height. */
+  public void end(SeriesStyle style, double at) {
+    canvas.line("line thin dotted " + style.colour(), x(at), frame.top(), x(at), frame.bottom());
   }
 
   /** Draws the limit of a statistic as a labelled line across the plot. */

@@ -1,0 +1,150 @@
+package org.ackmark.bench.load;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.Status;
+import org.ackmark.results.answer.SeparateDisk;
+import org.ackmark.results.verdict.Gap;
+
+/** One log with one record size, and its measurements so far. Measuring blocks. Not thread-safe. */
+final class LoadRow {
+  private final LoadPlan plan;
+  private final RateObserver observer;
+  private final LogSpec subject;
+  private final int recordBytes;
+  private final long capacity;
+  private final Optional<Gap> droppedSyncs;
+  private final Slo slo; // null for none
+  private final List<RateTrial> trials = new ArrayList<>();
+  private final Rates rates; // unused by a curve
+  private OptionalLong found = OptionalLong.empty();
+
+  LoadRow(
+      LoadPlan plan,
+      RateObserver observer,
+      LogSpec subject,
+      int recordBytes,
+      long capacity,
+      Optional<Gap> droppedSyncs) {
+    this.plan = plan;
+    this.observer = observer;
+    this.subject = subject;
+    this.recordBytes = recordBytes;
+    this.capacity = capacity;
+    this.droppedSyncs = droppedSyncs.filter(_ -> subject.syncs());
+    this.slo = plan.slo().orElse(null);
+    this.rates = plan.rates(capacity);
+  }
+
+  long capacity() {
+    return capacity;
+  }
+
+  boolean isMeasured() {
+    return !trials.isEmpty();
+  }
+
+  VariantOutcome outcome() {
+    return new VariantOutcome(subject, capacity, trials, plan.slo(), found, droppedSyncs);
+  }
+
+  /** Measures each given rate once, or all loads of a plan with one block. */
+  void measureBlock() throws IOException, InterruptedException {
+    observer.use(plan, recordBytes);
+    int loads = plan.blocks() > 1 ? plan.ratesPerSecond().size() : Integer.MAX_VALUE;
+    for (int i = 0; i < loads && !(plan.needsCapacity() && hasFailed()); i++) {
+      OptionalLong rate = rates.next();
+      if (rate.isEmpty()) {
+        break;
+      }
+      measure(rate.getAsLong());
+    }
+    if (plan.compares() && plan.searches() && !hasFailed()) {
+      compareAtFoundRate();
+    }
+  }
+
+  /** Measures a rate if it is a step of this row in this block. */
+  void measureStep(RateLadder ladder, int block, long rate)
+      throws IOException, InterruptedException {
+    if (!ladder.includes(block, rate) || hasFailed()) {
+      return;
+    }
+    observer.use(plan, recordBytes);
+    trials.add(observer.observe(subject, rate, capacity, plan.stepNs(rate, capacity)));
+    if (block == 0) {
+      ladder.ended(rate, trials.getLast().observation().status() == Status.MISSED);
+    }
+    found = alwaysPassed().max();
+  }
+
+  /** Finds the highest rate that meets the objective more precisely than the steps of the curve. */
+  void searchBetweenSteps() throws IOException, InterruptedException {
+    observer.use(plan, recordBytes);
+    long passed = found.orElse(0);
+    Search search =
+        new Search(capacity, passed, measuredRates().filter(it -> it > passed).min().orElse(0));
+    long lowestMiss = Long.MAX_VALUE;
+    for (OptionalLong next = search.next();
+        next.isPresent() && !hasFailed();
+        next = search.next()) {
+      long rate = next.getAsLong();
+      trials.add(observer.observe(subject, rate, capacity, plan.searchNs(rate)));
+      search.ended(trials.getLast().passed(slo));
+      lowestMiss = trials.getLast().passed(slo) ? lowestMiss : Math.min(lowestMiss, rate);
+      long below = lowestMiss; // its longer windows overrule the steps
+      found = alwaysPassed().filter(it -> it < below).max();
+    }
+  }
+
+  private LongStream measuredRates() {
+    return trials.stream().mapToLong(RateTrial::ratePerSecond).distinct();
+  }
+
+  /** Returns the rates that were measured more than once, and passed each time. */
+  private LongStream alwaysPassed() {
+    return measuredRates()
+        .filter(rate -> at(rate).size() > 1 && at(rate).stream().allMatch(it -> it.passed(slo)));
+  }
+
+  private List<RateTrial> at(long rate) {
+    return trials.stream().filter(it -> it.ratePerSecond() == rate).toList();
+  }
+
+  /** A failed log would fail at other rates too. */
+  private boolean hasFailed() {
+    return anyFailed(trials);
+  }
+
+  private static boolean anyFailed(List<RateTrial> some) {
+    return some.stream().anyMatch(it -> it.observation().status() == Status.FAILED);
+  }
+
+  private void measure(long rate) throws IOException, InterruptedException {
+    if (plan.blocks() > 1 && anyFailed(at(rate))) {
+      return; // a stuck log would hold up every block
+    }
+    long windowNs = plan.windowNs(rate);
+    trials.add(
+        plan.compares() && !plan.searches()
+            ? observer.compare(subject, trials.size(), rate, capacity, windowNs)
+            : observer.observe(subject, rate, capacity, windowNs));
+    rates.ended(trials.getLast().passed(slo));
+    found = rates.found();
+  }
+
+  private void compareAtFoundRate() throws IOException, InterruptedException {
+    // If no rate meets the objective, a tiny one would have too few commits to say why.
+    long rate = found.orElse(LoadPlan.roundedRate(capacity * LoadPlan.COMPARED_PERCENT / 100.0));
+    for (int block = 0; block < SeparateDisk.MIN_BLOCKS; block++) {
+      trials.add(observer.compare(subject, block, rate, capacity, plan.windowNs(rate)));
+      found = trials.getLast().passed(slo) ? found : OptionalLong.empty();
+    }
+  }
+}
