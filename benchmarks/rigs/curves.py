@@ -27,6 +27,7 @@ MAX_ERROR = 0.2
 
 def sync_ms(folder: Path) -> float:
     """Returns the mean time of a small write and its sync."""
+    folder.mkdir()
     with open(folder / "plain", "wb", buffering=0) as file:
         file.write(bytes(4096))
         os.fsync(file.fileno())
@@ -36,6 +37,7 @@ def sync_ms(folder: Path) -> float:
             os.fdatasync(file.fileno())
         ms = 1000 * (time.perf_counter() - start) / 500
     (folder / "plain").unlink()
+    folder.rmdir()
     return ms
 
 

@@ -15,9 +15,9 @@ public record StoredObjective(SequencedMap<String, Double> limitsNs) {
   public static final String P99 = "p99";
 
   private static final Pattern LIMIT =
-      Pattern.compile("(p[0-9.]+|max)<=?([0-9]+(?:\\.[0-9]+)?)(ns|us|ms|s|m|h)\\b");
+      Pattern.compile("(p[0-9.]+|max)<=?([0-9]+(?:\\.[0-9]+)?)(ns|us|ms|s|min|h)\\b");
   private static final Map<String, Double> UNIT_NS =
-      Map.of("ns", 1.0, "us", 1e3, "ms", 1e6, "s", 1e9, "m", 60e9, "h", 3600e9);
+      Map.of("ns", 1.0, "us", 1e3, "ms", 1e6, "s", 1e9, "min", 60e9, "h", 3600e9);
 
   /** Reads a stored objective; null and the empty text have no limits. */
   public static StoredObjective parse(String text) {

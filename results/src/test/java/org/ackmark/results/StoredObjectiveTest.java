@@ -15,6 +15,7 @@ class StoredObjectiveTest {
         "p50<1ms,p99<2ms,max<1s | p99   | 2e6    | responseP99Ns",
         "p99<=500us             | p99   | 5e5    | responseP99Ns",
         "p99.9<2ms,max<1s       | p99.9 | 2e6    | responseP999Ns",
+        "max<1min               | max   | 60e9   | responseMaxNs",
         "max<1h                 | max   | 3600e9 | responseMaxNs"
       })
   void shouldNotTakeTheLimitOfAnotherStatistic(

@@ -26,14 +26,12 @@ import org.ackmark.wal.io.PosixDisk;
  * process.
  */
 final class LoadMain {
-  /** A longer window would meet whatever the system does periodically again. */
-  private static final long MAX_REPEATED_NS = 10_000_000_000L;
-
   /**
    * One load to measure.
    *
    * @param likelyBytes bytes of records for which a third-party log should prepare
    * @param newFiles whether files were created or deleted for this load
+   * @param mayRepeat whether the window is measured again if the system took memory away in it
    */
   record Request(
       Assignment assignment,
@@ -41,20 +39,11 @@ final class LoadMain {
       OpenLoad.Offer offer,
       long windowNs,
       long likelyBytes,
-      boolean newFiles) {
+      boolean newFiles,
+      boolean mayRepeat) {
     /** Returns whether the load goes to a store, and not to the bare log. */
     boolean puts() {
       return assignment.keys() > 0;
-    }
-
-    /**
-     * Returns whether a window is measured again if the system took memory away in it. A log that
-     * recycles its files neither frees memory nor reads, so it is not to blame.
-     */
-    boolean mayRepeat() {
-      return assignment.log().spec().recycles()
-          && rules.scenario().running().isEmpty()
-          && windowNs <= MAX_REPEATED_NS;
     }
   }
 

@@ -8,6 +8,7 @@ import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Metric;
+import org.ackmark.results.table.LoadTable;
 
 /**
  * The result of a load test at one target rate, which the worker JVM returns as JSON.
@@ -49,7 +50,7 @@ record LoadResult(
   /** Returns a copy which records that it replaces a window. */
   LoadResult asRepeat() {
     Map<String, Long> all = new HashMap<>(counts);
-    all.put("repeatedWindows", 1L);
+    all.put(LoadTable.REPEATED, 1L);
     return new LoadResult(trial, offered, response, perSecond, all, evidence);
   }
 

@@ -58,14 +58,14 @@ final class LoadRow {
   void measureBlock() throws IOException, InterruptedException {
     observer.use(plan, recordBytes);
     int loads = plan.blocks() > 1 ? plan.ratesPerSecond().size() : Integer.MAX_VALUE;
-    for (int i = 0; i < loads && !(plan.needsCapacity() && hasFailed()); i++) {
+    for (int i = 0; i < loads && !(plan.needsCapacity() && anyFailed(trials)); i++) {
       OptionalLong rate = rates.next();
       if (rate.isEmpty()) {
         break;
       }
       measure(rate.getAsLong());
     }
-    if (plan.compares() && plan.searches() && !hasFailed()) {
+    if (plan.compares() && plan.searches() && !anyFailed(trials)) {
       compareAtFoundRate();
     }
   }
@@ -73,7 +73,7 @@ final class LoadRow {
   /** Measures a rate if it is a step of this row in this block. */
   void measureStep(RateLadder ladder, int block, long rate)
       throws IOException, InterruptedException {
-    if (!ladder.includes(block, rate) || hasFailed()) {
+    if (!ladder.includes(block, rate) || hasFailedUpTo(rate)) {
       return;
     }
     observer.use(plan, recordBytes);
@@ -81,25 +81,28 @@ final class LoadRow {
     if (block == 0) {
       ladder.ended(rate, trials.getLast().observation().status() == Status.MISSED);
     }
-    found = alwaysPassed().max();
+    found = plan.searches() ? OptionalLong.empty() : alwaysPassed().max();
   }
 
   /** Finds the highest rate that meets the objective more precisely than the steps of the curve. */
   void searchBetweenSteps() throws IOException, InterruptedException {
     observer.use(plan, recordBytes);
-    long passed = found.orElse(0);
-    Search search =
-        new Search(capacity, passed, measuredRates().filter(it -> it > passed).min().orElse(0));
     long lowestMiss = Long.MAX_VALUE;
-    for (OptionalLong next = search.next();
-        next.isPresent() && !hasFailed();
-        next = search.next()) {
-      long rate = next.getAsLong();
-      trials.add(observer.observe(subject, rate, capacity, plan.searchNs(rate)));
-      search.ended(trials.getLast().passed(slo));
-      lowestMiss = trials.getLast().passed(slo) ? lowestMiss : Math.min(lowestMiss, rate);
-      long below = lowestMiss; // its longer windows overrule the steps
-      found = alwaysPassed().filter(it -> it < below).max();
+    // If the longer windows refute a step, the second round begins at the step below.
+    for (int round = 0; round < 2 && found.isEmpty(); round++) {
+      long below = lowestMiss;
+      long passed = alwaysPassed().filter(it -> it < below).max().orElse(0);
+      Search search =
+          new Search(capacity, passed, measuredRates().filter(it -> it > passed).min().orElse(0));
+      for (OptionalLong next = search.next();
+          next.isPresent() && !hasFailedUpTo(next.getAsLong());
+          next = search.next()) {
+        long rate = next.getAsLong();
+        trials.add(observer.observe(subject, rate, capacity, plan.searchNs(rate)));
+        search.ended(trials.getLast().passed(slo));
+        lowestMiss = trials.getLast().passed(slo) ? lowestMiss : Math.min(lowestMiss, rate);
+      }
+      found = search.found();
     }
   }
 
@@ -117,9 +120,9 @@ final class LoadRow {
     return trials.stream().filter(it -> it.ratePerSecond() == rate).toList();
   }
 
-  /** A failed log would fail at other rates too. */
-  private boolean hasFailed() {
-    return anyFailed(trials);
+  /** A failed log would fail at higher rates too. */
+  private boolean hasFailedUpTo(long rate) {
+    return anyFailed(trials.stream().filter(it -> it.ratePerSecond() <= rate).toList());
   }
 
   private static boolean anyFailed(List<RateTrial> some) {

@@ -30,7 +30,10 @@ final class RateLadder {
     this.lowest =
         RoundRates.all().filter(it -> it <= light && RoundRates.isCoarse(it)).max().orElseThrow();
     this.slowestKnee =
-        RoundRates.all().filter(it -> it >= KNEE * slowestCapacity).findFirst().orElse(0);
+        RoundRates.all()
+            .filter(it -> it >= KNEE * slowestCapacity && !RoundRates.isCoarse(it))
+            .findFirst()
+            .orElse(0);
   }
 
   /** Returns whether a block, counted from 0, measures the row at this round rate. */

@@ -15,6 +15,7 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.measure.Worker;
+import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.ObservationFactory;
@@ -39,6 +40,9 @@ final class RateRunner implements AutoCloseable {
 
   /** The lower bits of a seed differ by shard and by the round of the warm-up. */
   private static final int REPETITION_SHIFT = 48;
+
+  /** A longer window would meet whatever the system does periodically again. */
+  private static final long MAX_REPEATED_NS = 10_000_000_000L;
 
   private static final WarmUp REPEATED_STEP = WarmUp.fixed(300_000_000);
 
@@ -133,16 +137,29 @@ final class RateRunner implements AutoCloseable {
                     scenario.bursts()),
                 windowNs,
                 Math.min(expectedBytes, MAX_PREPARED_BYTES) / log.shards(),
-                newFiles));
+                newFiles,
+                mayRepeat(log, scenario, windowNs)));
     TrialResult trial =
         ObservationFactory.examined(result.trial(), log, folder, recording.results());
     recording.settle(List.of(folder));
     return new Ended(result.with(trial), prepared);
   }
 
+  /**
+   * A log that recycles its files neither frees memory nor reads, so it is not to blame for that.
+   * But a limit on the maximum must see every stall.
+   */
+  private boolean mayRepeat(LogSpec log, Scenario scenario, long windowNs) {
+    return log.recycles()
+        && scenario.running().isEmpty()
+        && windowNs <= MAX_REPEATED_NS
+        && plan.slo().filter(it -> it.statistics().contains(Slo.Statistic.MAX)).isEmpty();
+  }
+
   /** Returns whether a running JVM has already compiled all that this step of a curve needs. */
   private boolean isWarm(LogSpec log, long repetition) throws IOException {
     return plan.drawsCurve()
+        && plan.blocks() > 1 // tune has no blocks
         && plan.warmUp().automatic()
         && repetition > 0
         && log.recycles()

@@ -27,6 +27,7 @@ final class Search implements Rates {
 
   private final long firstGuess;
   private final long lowest; // it gives up when this rate fails
+  private final long step; // passed only in the short windows of a curve; 0 for none
   private long passed; // highest rate that passed; 0 for none
   private long failed; // lowest rate that failed; 0 for none
   private long rate;
@@ -39,12 +40,14 @@ final class Search implements Rates {
   Search(long capacityPerSecond) {
     this.firstGuess = roundedRate(capacityPerSecond / 2.0);
     this.lowest = Math.max(1, firstGuess / WIDEST);
+    this.step = 0;
   }
 
   /** Creates a search between two steps of a curve; 0 if no step passed, or none failed. */
   Search(long capacityPerSecond, long passed, long failed) {
     this.firstGuess = roundedRate(capacityPerSecond / 2.0);
     this.lowest = Math.max(LOWEST_WITH_P99, firstGuess / WIDEST);
+    this.step = passed;
     this.passed = passed;
     this.failed = failed;
     decide();
@@ -93,7 +96,7 @@ final class Search implements Rates {
     if (isNarrow()) {
       confirming = true;
       rate = passed;
-      passes = 1;
+      passes = passed == step ? 0 : 1;
     }
   }
 

@@ -217,7 +217,7 @@ record VariantOutcome(
                   .formatted(
                       Quantities.time(trial.response().maxNs()),
                       Quantities.number(trial.ratePerSecond())))
-          .orElse("the objective was met at one rate, but not when that test was repeated");
+          .orElse("the objective was met at one rate, but no repetition confirmed that");
     }
     if (lostIn(trials).isPresent()) {
       return lostIn(trials).orElseThrow();

@@ -107,8 +107,9 @@ final class WatchedDisk extends ForwardingDisk {
       return file;
     }
     rollingSinceNs = lastCallNs;
-    rollingTo = new Watched(file, method.syncsOnWrite());
-    return rollingTo;
+    Watched watched = new Watched(file, method.syncsOnWrite());
+    rollingTo = watched; // the thread that prefetches the next segment may replace it at once
+    return watched;
   }
 
   private final class Watched extends ForwardingFile {

@@ -34,11 +34,11 @@ final class BlockStatistics {
    * Returns the time to plan for. One more load like these would stay below it in 99 of 100 cases,
    * with a margin because two runs differ more than the loads of one do.
    */
-  static long planNs(List<LoadTestResult> loads, Slo.Statistic metric) {
+  static long planNs(List<LoadTestResult> loads, Slo.Statistic metric, long reportedNs) {
     double[] logs = logs(loads, metric);
     double predicted = -SessionSpread.effect(logs, new double[] {0}, 0.98).low();
     // One stall would put the prediction far beyond anything that was measured.
-    double worst = Math.exp(Arrays.stream(logs).max().orElseThrow());
+    double worst = Math.max((double) reportedNs, Math.exp(Arrays.stream(logs).max().orElseThrow()));
     return Math.round(BoundVerdict.CLEAR * Math.clamp(Math.exp(predicted), worst, 2 * worst));
   }
 

@@ -66,10 +66,7 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
   /** Sharing must explain most of the misses. It excuses no broken guarantee or failed log. */
   private static Optional<String> sharing(VerifiedSetting setting) {
     List<String> shared = setting.loads().stream().flatMap(it -> it.sharing().stream()).toList();
-    long missed =
-        setting.loads().stream()
-            .filter(it -> !it.held() || setting.terms().anyMatch(it::misses))
-            .count();
+    long missed = setting.loads().stream().filter(setting::misses).count();
     return 2L * shared.size() <= missed
             || setting.brokenPromise() != null
             || setting.loads().stream().anyMatch(LoadTestResult::failed)
@@ -125,7 +122,7 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
     List<LoadTestResult> loads = Stream.concat(best.blocks().stream(), searched).toList();
     Map<String, Long> ns = new LinkedHashMap<>();
     Stream.concat(best.terms().map(Slo.Term::statistic), Stream.of(Slo.Statistic.P99))
-        .forEach(it -> ns.put(it.label(), BlockStatistics.planNs(loads, it)));
+        .forEach(it -> ns.put(it.label(), BlockStatistics.planNs(loads, it, best.ns(it))));
     return ns;
   }
 

@@ -102,7 +102,9 @@ final class Verification {
       VerifiedSetting first = paired ? verified.getFirst() : favourite;
       return paired && fit
           ? finalists
-          : List.of((first.isAsFastAs(favourite) ? first : favourite).finalist());
+          : List.of(
+              (first.missedNothing() && first.isAsFastAs(favourite) ? first : favourite)
+                  .finalist());
     }
     boolean mayPair =
         blocks.size() < MAX_PAIRED_BLOCKS

@@ -121,7 +121,16 @@ record VerifiedSetting(
     return !loads.isEmpty()
         && loads.size() < TimeBudget.MIN_BLOCKS
         && !(promising && loads.stream().anyMatch(LoadTestResult::isExcused))
-        && loads.stream().allMatch(it -> !it.held() || terms().anyMatch(it::misses));
+        && loads.stream().allMatch(this::misses);
+  }
+
+  boolean missedNothing() {
+    return loads().stream().noneMatch(this::misses);
+  }
+
+  /** Returns whether one load missed the rate or a limit. */
+  boolean misses(LoadTestResult load) {
+    return !load.held() || terms().anyMatch(load::misses);
   }
 
   /** Returns the reason if every load failed, so that nothing is known about the setting. */

@@ -174,7 +174,8 @@ class LoadSessionIT {
             offer,
             100 * MS,
             0,
-            false);
+            /* newFiles= */ false,
+            /* mayRepeat= */ false);
     try (Worker worker = Worker.of(LoadMain.class)) {
       return LoadResult.failed(worker.call(request, 0).failure());
     }

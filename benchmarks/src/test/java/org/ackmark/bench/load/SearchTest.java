@@ -101,7 +101,13 @@ class SearchTest {
     Search search = new Search(700_000, 5_000, 10_000);
     List<Long> tried = tried(search, rate -> rate <= 8_400);
     assertTrue(tried.stream().allMatch(rate -> rate > 5_000 && rate < 10_000), tried::toString);
-    assertEquals(8_400, search.found().orElseThrow(), 420);
+    assertEquals(8_400, (double) search.found().orElseThrow(), 420);
+  }
+
+  @Test
+  void shouldNotCountTheShortWindowsOfAStepAsAConfirmation() {
+    List<Long> tried = tried(new Search(700_000, 5_000, 6_000), rate -> rate <= 5_000);
+    assertEquals(2, tried.stream().filter(rate -> rate == 5_000).count(), tried::toString);
   }
 
   @Test

@@ -28,7 +28,7 @@ class BlockStatisticsTest {
     for (int i = 0; i < 1_000; i++) {
       List<LoadTestResult> tuned = run(5);
       long laterNs = BlockStatistics.centerNs(run(4), Slo.Statistic.P99);
-      abovePlan += laterNs > BlockStatistics.planNs(tuned, Slo.Statistic.P99) ? 1 : 0;
+      abovePlan += laterNs > BlockStatistics.planNs(tuned, Slo.Statistic.P99, 0) ? 1 : 0;
       aboveInterval +=
           laterNs > BlockStatistics.intervalNs(tuned, Slo.Statistic.P99).high() ? 1 : 0;
     }
@@ -39,6 +39,10 @@ class BlockStatisticsTest {
   void shouldNotPlanFarBeyondOneStall() {
     List<LoadTestResult> loads =
         LongStream.of(3, 3, 3, 3, 30).mapToObj(ms -> SimulatedTrials.held(ms * 1_000_000)).toList();
-    assertEquals(75e6, (double) BlockStatistics.planNs(loads, Slo.Statistic.P99), 1);
+    assertEquals(75e6, (double) BlockStatistics.planNs(loads, Slo.Statistic.P99, 0), 1);
+    assertEquals(
+        125_000_000,
+        BlockStatistics.planNs(loads.subList(0, 4), Slo.Statistic.P99, 100_000_000),
+        "a stall in a disturbed load is reported, and so planned for");
   }
 }

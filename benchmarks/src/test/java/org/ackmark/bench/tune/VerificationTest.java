@@ -55,7 +55,12 @@ class VerificationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"20, 19, GROUP", "20, 10, SYNC", "210, 190, SYNC"}) // the last misses the limit
+  @CsvSource({
+    "20, 19, GROUP",
+    "20, 10, SYNC",
+    "210, 190, SYNC",
+    "204, 196, SYNC"
+  }) // the limit is 200
   void shouldNotDropTheFirstFinalistForTheNoiseOfOneBlock(long firstMs, long rivalMs, Variant kept)
       throws Exception {
     SimulatedTrials machine =

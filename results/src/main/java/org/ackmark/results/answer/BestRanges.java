@@ -1,6 +1,7 @@
 package org.ackmark.results.answer;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.Replication;
 import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.stats.RatioFamily;
 import org.ackmark.results.text.Phrases;
@@ -34,6 +36,11 @@ final class BestRanges {
 
   /** The rows that are best from the end of the range before, up to this rate. */
   private record Range(List<LoadCurve> rows, long toPerSecond) {
+    /** The last range ends where its rows do, although another may sustain a little more. */
+    String end() {
+      return rows.size() == 1 ? " up to its highest rate" : " up to their highest rates";
+    }
+
     String names() {
       List<String> names = rows.stream().map(LoadCurve::name).toList();
       return names.size() > MAX_NAMED
@@ -42,12 +49,34 @@ final class BestRanges {
     }
   }
 
-  /** Takes two or more rows that sustain a rate, the safest first. */
+  /** What a row is to survive, and how many of its machines may fail. */
+  private record Promise(Guarantee guarantee, int machines) {
+    static final Comparator<Promise> ORDER =
+        Comparator.comparing(Promise::guarantee).thenComparingInt(Promise::machines);
+
+    static Promise of(LoadCurve row) {
+      Guarantee guarantee = row.point().guarantee();
+      return new Promise(
+          guarantee,
+          Replication.of(row.point())
+              .map(on ->
+                  Replication.mayFail(
+                      on.replicas(), on.writeQuorum(), guarantee == Guarantee.POWER_LOSS))
+              .orElse(0));
+    }
+
+    String words() {
+      return guarantee.label()
+          + (machines == 0 ? "" : " and the failure of " + Quantities.count(machines, "machine"));
+    }
+  }
+
+  /** Takes two or more rows that sustain a rate. */
   BestRanges(List<LoadCurve> rows) {
     long top = rows.stream().mapToLong(BestRanges::highest).max().orElseThrow();
     LongStream coarse =
         rows.stream()
-            .flatMap(it -> it.steps().stream())
+            .flatMap(it -> it.ladder().stream())
             .mapToLong(Row::rate)
             .filter(it -> it < top && RoundRates.isCoarse(it));
     this.rows = rows;
@@ -73,9 +102,8 @@ final class BestRanges {
    * Returns a sentence on the rows with the strongest guarantee, and one on all if others exist.
    */
   String sentences() {
-    Guarantee strongest = rows.getFirst().point().guarantee();
-    List<LoadCurve> safest =
-        rows.stream().filter(it -> it.point().guarantee() == strongest).toList();
+    Promise strongest = rows.stream().map(Promise::of).max(Promise.ORDER).orElseThrow();
+    List<LoadCurve> safest = rows.stream().filter(it -> Promise.of(it).equals(strongest)).toList();
     if (safest.equals(rows)) {
       return words(rows, true) + ".";
     }
@@ -88,8 +116,8 @@ final class BestRanges {
                 .formatted(ranges(safest).getLast().names());
     return safest.size() == 1
         ? weaker
-        : "Of those that survive %s, %s. %s"
-            .formatted(strongest.label(), words(safest, true), weaker);
+        : "Of those that promise to survive %s, %s. %s"
+            .formatted(strongest.words(), words(safest, true), weaker);
   }
 
   private String words(List<LoadCurve> rivals, boolean explained) {
@@ -101,14 +129,14 @@ final class BestRanges {
     String best = first.names() + (first.rows.size() == 1 ? " is best" : " are best");
     if (ranges.size() == 1) {
       return best
-          + " at all rates"
+          + first.end()
           + (explained ? ": no other has a clearly lower p99, or sustains much more" : "");
     }
     StringBuilder text = new StringBuilder(best + upTo(first));
     ranges
         .subList(1, ranges.size() - 1)
         .forEach(it -> text.append(", then " + it.names() + upTo(it)));
-    return text + ", and " + ranges.getLast().names() + " above that";
+    return text + ", and " + ranges.getLast().names() + " from there" + ranges.getLast().end();
   }
 
   private static String upTo(Range range) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.ackmark.results.Guarantee;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
@@ -16,11 +17,9 @@ import org.ackmark.results.table.LoadTable;
 import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
-import org.ackmark.results.text.Phrases;
 import org.ackmark.results.tradeoff.LoadNames;
 import org.ackmark.results.tradeoff.LoadRanking.Row;
 import org.ackmark.results.tradeoff.LossEvidence;
-import org.ackmark.results.tradeoff.RoundRates;
 import org.ackmark.results.tradeoff.RowLoss;
 import org.ackmark.results.tradeoff.Survival;
 import org.ackmark.results.verdict.CountedSyncs;
@@ -28,9 +27,6 @@ import org.ackmark.results.verdict.CountedSyncs;
 /** Renders a load on a ladder of rates as one table of the p99 by rate and log. Immutable. */
 public final class CurveTable {
   private static final String MEETS = " ok";
-
-  /** With more rows, their sentences on the objective would be longer than the table. */
-  private static final int MAX_SENTENCES = 2;
 
   private final LoadNames names;
   private final List<Observation> observations;
@@ -51,7 +47,7 @@ public final class CurveTable {
   /** Returns the answer and the table; with {@code verbose} also all that is known of each rate. */
   public Document document(List<Objective> objectives, Optional<String> machine, boolean verbose) {
     Document text = new Document();
-    verdicts(objectives, verbose).forEach(text::strong);
+    objectives.forEach(it -> text.strong(it.sentence()));
     LoadCurve.comparison(names, observations).ifPresent(text::strong);
     CountedSyncs.violations(observations)
         .forEach((log, why) -> text.warning(log + " is BROKEN: " + why));
@@ -59,7 +55,10 @@ public final class CurveTable {
     if (!curves.isEmpty()) {
       LoadTable all = new LoadTable(steps().stream().flatMap(it -> it.blocks().stream()).toList());
       int blocks =
-          curves.stream().mapToInt(it -> it.steps().getFirst().blocks().size()).max().orElseThrow();
+          curves.stream()
+              .mapToInt(it -> it.ladder().getFirst().blocks().size())
+              .max()
+              .orElseThrow();
       text.add(all.workload())
           .space()
           .heading("p99 response time, median of " + Quantities.count(blocks, "block"))
@@ -72,30 +71,8 @@ public final class CurveTable {
     return verbose ? text.add(details()) : text;
   }
 
-  private static List<String> verdicts(List<Objective> objectives, boolean verbose) {
-    List<Objective> met =
-        objectives.stream().filter(it -> it.outcome() == Objective.Outcome.MET).toList();
-    if (verbose || met.size() <= MAX_SENTENCES) {
-      return objectives.stream().map(Objective::sentence).toList();
-    }
-    List<String> rates =
-        met.stream()
-            .map(it -> Quantities.number(it.highestPerSecond()) + "/s by " + it.subject())
-            .toList();
-    List<String> all = new ArrayList<>();
-    all.add(
-        "The objective %s is met at up to %s."
-            .formatted(met.getFirst().bounds(), Phrases.listed("and", rates)));
-    objectives.stream().filter(it -> !met.contains(it)).forEach(it -> all.add(it.sentence()));
-    return all;
-  }
-
-  /** Returns all steps but those of the search for the objective's highest rate. */
   private List<Row> steps() {
-    return curves.stream()
-        .flatMap(it -> it.steps().stream())
-        .filter(it -> RoundRates.contains(it.rate()))
-        .toList();
+    return curves.stream().flatMap(it -> it.ladder().stream()).toList();
   }
 
   private Columns<Line> columns() {
@@ -107,7 +84,9 @@ public final class CurveTable {
         .forEach(rate ->
             lines.add(
                 new Line(
-                    true, "at " + perSecond(rate), it -> it.at(rate).map(this::cell).orElse(""))));
+                    true,
+                    "at " + perSecond(rate),
+                    it -> it.at(rate).map(step -> cell(it, step)).orElse(""))));
     lines.add(
         new Line(
             false,
@@ -137,7 +116,7 @@ public final class CurveTable {
     return Quantities.number(rate) + "/s";
   }
 
-  private String cell(Row step) {
+  private String cell(LoadCurve curve, Row step) {
     if (!step.sustained()) {
       long missed = step.blocks().stream().filter(it -> it.status() == Status.MISSED).count();
       return step.summary().worst() != Status.MISSED
@@ -151,7 +130,7 @@ public final class CurveTable {
       return time;
     }
     return time
-        + (step.blocks().stream().allMatch(objective::isMetBy)
+        + (!dropsSyncs(curve) && step.blocks().stream().allMatch(objective::isMetBy)
             ? MEETS
             : " ".repeat(MEETS.length()));
   }
@@ -162,6 +141,11 @@ public final class CurveTable {
         .map(it -> it.summary().limit())
         .map(it -> it.cell())
         .orElse(Quantities.NONE);
+  }
+
+  private boolean dropsSyncs(LoadCurve curve) {
+    return curve.point().guarantee() == Guarantee.POWER_LOSS
+        && LossLabels.SYNCS_DROPPED.equals(loses(curve).powerLoss().caveat());
   }
 
   private Survival loses(LoadCurve curve) {
@@ -178,8 +162,7 @@ public final class CurveTable {
       text.beside(
           "  ", MEETS.strip() + ": every block met " + names.profile().path("slo").asText());
     }
-    if (curves.stream()
-        .anyMatch(it -> LossLabels.SYNCS_DROPPED.equals(loses(it).powerLoss().caveat()))) {
+    if (curves.stream().anyMatch(this::dropsSyncs)) {
       text.warning(LossLabels.SYNCS_DROPPED);
     }
     if (steps().stream().anyMatch(it -> it.sustained() && it.p99Ns() == null)) {

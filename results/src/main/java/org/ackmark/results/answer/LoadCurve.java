@@ -14,6 +14,7 @@ import org.ackmark.results.text.Phrases;
 import org.ackmark.results.tradeoff.LoadNames;
 import org.ackmark.results.tradeoff.LoadRanking;
 import org.ackmark.results.tradeoff.LoadRanking.Row;
+import org.ackmark.results.tradeoff.RoundRates;
 import org.ackmark.results.verdict.CountedSyncs;
 
 /**
@@ -86,6 +87,18 @@ public record LoadCurve(String name, List<Row> steps) {
   /** Returns the point of its lowest rate. */
   public Point point() {
     return steps.getFirst().point();
+  }
+
+  /** Returns the steps of a ladder, without the rates of the search for an objective after it. */
+  public List<Row> ladder() {
+    Row first =
+        steps.stream()
+            .min(Comparator.comparingInt(it -> it.blocks().getFirst().block()))
+            .orElseThrow();
+    return steps.stream()
+        .filter(
+            it -> it.equals(first) || (it.rate() > first.rate() && RoundRates.contains(it.rate())))
+        .toList();
   }
 
   public Optional<Row> at(long perSecond) {

@@ -29,6 +29,9 @@ import org.ackmark.results.verdict.CountedSyncs;
 
 /** The response times of one log at each offered rate, with their remarks and bottlenecks. */
 public record LoadTable(List<Observation> trials) {
+  /** The metric of a measurement whose first window was discarded. */
+  public static final String REPEATED = "repeatedWindows";
+
   public LoadTable {
     trials = trials.stream().sorted(Comparator.comparingLong(LoadTable::rate)).toList();
   }
@@ -186,7 +189,7 @@ public record LoadTable(List<Observation> trials) {
     return Quantities.number(rate(trial)) + "/s";
   }
 
-  /** Returns the notes on replicas and shards. */
+  /** Returns the notes on replicas, repeated windows and shards. */
   public Document setup() {
     Document text = new Document();
     List<Point> replicated =
@@ -201,6 +204,13 @@ public record LoadTable(List<Observation> trials) {
     if (replicated.stream().anyMatch(it -> it.params().value(Replication.PLACEMENT).isEmpty())) {
       text.beside(
           "  ", "the replicas share one JVM and disk, without TCP; see --processes and --ssh");
+    }
+    long repeated = trials.stream().mapToLong(it -> count(it, REPEATED)).sum();
+    if (repeated > 0) {
+      text.beside(
+          "  ",
+          "repeated, because the system trimmed the page cache: "
+              + Quantities.count(repeated, "window"));
     }
     ShardNotes.of(trials, false).forEach(note -> text.beside("  ", note));
     return text;

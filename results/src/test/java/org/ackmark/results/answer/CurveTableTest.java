@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.tradeoff.StoreRun;
 import org.junit.jupiter.api.Test;
 
 class CurveTableTest {
@@ -50,9 +51,9 @@ class CurveTableTest {
     run.add("sync", 9_000, _ -> 2).add("group", 750_000, _ -> 2);
     addWeakerLogs();
     assertEquals(
-        "Of those that survive power loss, group is best at all rates: no other has a clearly lower"
-            + " p99, or sustains much more. If a weaker guarantee is enough, async and mmap are"
-            + " best at all rates.",
+        "Of those that promise to survive power loss, group is best up to its highest rate: no"
+            + " other has a clearly lower p99, or sustains much more. If a weaker guarantee is"
+            + " enough, async and mmap are best up to their highest rates.",
         run.sentence());
   }
 
@@ -64,15 +65,30 @@ class CurveTableTest {
   }
 
   @Test
+  void shouldNotCallASingleReplicaBestWithoutSayingThatItPromisesLess() {
+    run.add("group", 700_000, _ -> 0.4);
+    run.params = StoreRun.point("group", 3, 2, 8).params().values();
+    run.add("group", 200_000, _ -> 1);
+    assertTrue(
+        run.sentence().startsWith("If a weaker guarantee is enough, group unreplicated is best"),
+        run.sentence());
+    assertLine("machine loss loses all none");
+  }
+
+  @Test
   void shouldSayWhereCurvesCross() {
     run.add("eager", 300_000, rate -> rate <= 5_000 ? 0.5 : 15).add("delayed", 300_000, _ -> 2);
-    assertEquals("eager is best up to 5,000/s, and delayed above that.", run.sentence());
+    assertEquals(
+        "eager is best up to 5,000/s, and delayed from there up to its highest rate.",
+        run.sentence());
   }
 
   @Test
   void shouldHandOverWhereTheQuickerLogSaturates() {
     run.add("sync", 9_000, _ -> 1).add("delayed", 300_000, _ -> 3);
-    assertEquals("sync is best up to 5,000/s, and delayed above that.", run.sentence());
+    assertEquals(
+        "sync is best up to 5,000/s, and delayed from there up to its highest rate.",
+        run.sentence());
   }
 
   @Test

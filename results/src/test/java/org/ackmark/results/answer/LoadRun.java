@@ -23,6 +23,7 @@ public final class LoadRun {
   public final List<Observation> observations = new ArrayList<>();
   public final Map<String, Object> plan = new HashMap<>();
   Guarantee guarantee = Guarantee.POWER_LOSS;
+  Map<String, Object> params = Map.of();
   Map<String, Object> knobs = Map.of();
 
   private final int blocks;
@@ -55,7 +56,9 @@ public final class LoadRun {
   }
 
   ObservationBuilder block(String log, long rate, double p99Ms) {
-    Parameters load = Parameters.of(Map.of("ratePerSecond", rate, "arrival", "poisson"));
+    Map<String, Object> all = new HashMap<>(params);
+    all.putAll(Map.of("ratePerSecond", rate, "arrival", "poisson"));
+    Parameters load = Parameters.of(all);
     Point point = new Point("load", log, guarantee, 8, ThreadKind.CALLBACKS, 1024, load);
     return Observation.of(point, observations.size(), 0)
         .time(Instant.EPOCH, 1)

@@ -184,7 +184,8 @@ final class Progress implements Watermarks {
   /** Fails the log permanently; returns the exception that the caller must throw. */
   IOException failed(Throwable cause) {
     fault.thrown = cause;
-    Object what = cause instanceof IOException ? cause.getMessage() : cause;
+    Object what =
+        cause instanceof IOException && cause.getMessage() != null ? cause.getMessage() : cause;
     return end(new WalFailedException("the log has failed: " + what, cause));
   }
 

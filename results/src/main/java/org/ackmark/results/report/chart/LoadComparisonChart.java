@@ -21,7 +21,6 @@ import org.ackmark.results.report.view.Words;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.tradeoff.LoadNames;
 import org.ackmark.results.tradeoff.LoadRanking.Row;
-import org.ackmark.results.tradeoff.RoundRates;
 
 /** Draws the latency of all logs against the offered rate, with a plot for each percentile. */
 final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
@@ -43,10 +42,8 @@ final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
     /** The latency of an overloaded log only tells how long it was measured. */
     List<Row> drawn(LoadCurve curve, String statistic) {
       long highest = curve.highest().map(Row::rate).orElse(0L);
-      return curve.steps().stream()
-          .filter(it -> it.rate() <= highest && it.ns(statistic) != null)
-          .filter(it -> !names.hasLadder() || RoundRates.contains(it.rate()))
-          .toList();
+      return (names.hasLadder() ? curve.ladder() : curve.steps())
+          .stream().filter(it -> it.rate() <= highest && it.ns(statistic) != null).toList();
     }
 
     Stream<Double> shownNs() {
@@ -169,7 +166,8 @@ final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
                       ? ""
                       : ", up to " + Quantities.number(it.rate()) + "/s")
               .orElse(", no rate sustained");
-      String text = curve.name() + ": survives " + curve.point().guarantee().label() + fate;
+      String text =
+          curve.name() + fate + "; promises to survive " + curve.point().guarantee().label();
       canvas.text("label", 5 * MARK, y + MARK, Labels.fitted(text, line.width() - 5 * MARK));
     }
     canvas.strip(LINE / 2);
