@@ -80,7 +80,7 @@ def main() -> int:
     for us in options.sync_us:
         with disk(Machine(sync_us=us, disk_mb=100_000), emulator) as data:
             sync = sync_ms(data)
-            call(ACKMARK, "load", "--variant", "sync,group", "--record-bytes", "64", "--allow-busy", "--dir", data,
+            call(ACKMARK, "load", "--variant", "sync,group", "--record-bytes", "64B", "--allow-busy", "--dir", data,
                  "--out", folder / str(us))
         steps = measured_ms(folder / str(us))
         for (log, rate), (p50, p99) in steps.items():

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.ackmark.results.Guarantee;
@@ -198,14 +199,34 @@ final class BestRanges {
 
   /** The blocks of one rate are too few to show much, so those of adjacent rates count together. */
   private boolean hasClearPart(LoadCurve row, LoadCurve rival, List<Long> range) {
-    return IntStream.range(0, range.size())
-        .boxed()
-        .flatMap(from ->
-            IntStream.rangeClosed(from + 1, range.size()).mapToObj(to -> range.subList(from, to)))
+    List<Long> common =
+        rates.stream()
+            .filter(RoundRates::isCoarse)
+            .filter(it -> p99Ns(row, it).isPresent() && p99Ns(rival, it).isPresent())
+            .toList();
+    for (int length = 1; length <= range.size(); length++) {
+      List<PairedRatio> parts =
+          ratios(row, rival, range, length).stream().filter(PairedRatio::above).toList();
+      if (!parts.isEmpty()
+          && parts.stream()
+              .anyMatch(
+                  new RatioFamily(ratios(row, rival, common, length), comparisons)
+                      ::isClearlyAbove)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns the ratio over each run of so many adjacent rates, if it has an interval. */
+  private static List<PairedRatio> ratios(
+      LoadCurve row, LoadCurve rival, List<Long> range, int length) {
+    return range.stream()
+        .gather(Gatherers.windowSliding(length))
         .flatMap(
             part -> PairedRatio.of(p99NsByWindow(row, part), p99NsByWindow(rival, part)).stream())
-        .anyMatch(
-            it -> it.low() != null && new RatioFamily(List.of(it), comparisons).isClearlyAbove(it));
+        .filter(it -> it.low() != null)
+        .toList();
   }
 
   private static Map<Integer, Double> p99NsByWindow(LoadCurve row, List<Long> part) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.text.TableStyle;
@@ -81,6 +82,24 @@ class CurveTableTest {
     assertEquals(
         "eager is best up to 5,000/s, and delayed from there up to its highest rate.",
         run.sentence());
+  }
+
+  /** The values are measured ones. */
+  @Test
+  void shouldFindADifferenceThatAdjacentRatesShowTogether() {
+    var mmap =
+        DoubleStream.of(
+                216, 231, 195, 161, 252, 173, 191, 187, 223, 497, 231, 286, 219, 208, 276, 1272,
+                546, 878, 2138, 3922, 1366, 2664, 2853, 1786, 4006, 6115, 4735)
+            .iterator();
+    var async =
+        DoubleStream.of(
+                217, 193, 197, 235, 242, 183, 255, 228, 225, 224, 189, 265, 210, 255, 194, 1276,
+                1524, 242, 421, 258, 246, 1204, 1022, 644, 1297, 2286, 1030)
+            .iterator();
+    run.add("mmap", 800_000, _ -> mmap.hasNext() ? mmap.nextDouble() / 1e3 : 8);
+    run.add("async", 800_000, _ -> async.hasNext() ? async.nextDouble() / 1e3 : 8);
+    assertTrue(run.sentence().startsWith("async is best up to its highest"), run.sentence());
   }
 
   @Test
