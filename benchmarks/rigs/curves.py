@@ -4,7 +4,7 @@
 A plain loop of writes and syncs times each disk. With that time, a simulated queue with random arrivals predicts the
 latency of `sync`, which syncs each record, and of `group`, which syncs all that wait. The records are small, because
 the prediction knows no bandwidth. Prints each rate up to 80 % of a log's highest, and exits with 1 if a p50 or a p99
-is more than 20 % off. Needs what limits.py needs, and takes about 15 minutes.
+is more than 20 % off. Needs what limits.py needs, and takes about 25 minutes.
 """
 import argparse
 import bisect

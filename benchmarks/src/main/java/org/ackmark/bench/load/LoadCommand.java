@@ -109,12 +109,13 @@ public final class LoadCommand extends RecordingCommand {
 
   @Option(
       names = "--time",
+      defaultValue = "5s",
       description =
           "Measure each rate for this long, in each block (default: 5s, or 1s without --rate;"
               + " longer if a p99 needs it).")
   @Within(min = "100ms", max = "24h")
   @Formerly("--duration")
-  private Long duration;
+  private long duration;
 
   @Option(
       names = "--warm-up",
@@ -159,8 +160,8 @@ public final class LoadCommand extends RecordingCommand {
             arrival,
             rates,
             Optional.ofNullable(slo),
-            duration == null ? LoadPlan.USUAL_NS : duration,
-            /* lengthens= */ duration == null,
+            duration,
+            /* lengthens= */ !typed().has("--time"),
             warmUp == null ? WarmUp.AUTO : WarmUp.fixed(warmUp),
             sizes.getLast(),
             traffic.threads,

@@ -53,9 +53,13 @@ final class LoadText {
                 : "",
             plan.blocks() == 1
                 ? ""
-                : "\n%s in %s blocks"
+                : "\n%s in %s blocks%s"
                     .formatted(
-                        plan.rows() > 1 ? "they are interleaved" : "measured", plan.blocks()));
+                        plan.rows() > 1 ? "they are interleaved" : "measured",
+                        plan.blocks(),
+                        plan.drawsCurve() && plan.lengthens()
+                            ? "; a slow disk takes several times as long"
+                            : ""));
   }
 
   static String dryRun(LoadPlan plan) {
