@@ -12,6 +12,7 @@ import org.ackmark.bench.measure.Sample;
 import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.Trial;
 import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.measure.WorkerLoop;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.ReusedNodes;
@@ -26,12 +27,18 @@ import org.ackmark.wal.io.PosixDisk;
  * process.
  */
 final class LoadMain {
+  /** A compiler that holds a CPU for less than 1 % of the time can't reach the p99. */
+  private static final double SETTLED_CORES = 0.01;
+
+  private static final int MAX_SETTLING_WINDOWS = 4;
+
   /**
    * One load to measure.
    *
    * @param likelyBytes bytes of records for which a third-party log should prepare
    * @param newFiles whether files were created or deleted for this load
    * @param mayRepeat whether the window is measured again if the system took memory away in it
+   * @param settles whether whole windows extend the warm-up of a fresh JVM while it still compiles
    */
   record Request(
       Assignment assignment,
@@ -40,7 +47,8 @@ final class LoadMain {
       long windowNs,
       long likelyBytes,
       boolean newFiles,
-      boolean mayRepeat) {
+      boolean mayRepeat,
+      boolean settles) {
     /** Returns whether the load goes to a store, and not to the bare log. */
     boolean puts() {
       return assignment.keys() > 0;
@@ -87,13 +95,26 @@ final class LoadMain {
       if (trial.isCold() || request.newFiles) { // a cold JVM has deleted the logs of its warm-up
         reporting.awaitReported(trial.isCold() ? opened : started);
       }
+      int spare = request.settles && trial.isCold() ? MAX_SETTLING_WINDOWS : 0;
       LoadResult result = measure(trial, watched, loads);
+      for (; spare > 0 && stillCompiles(result); spare--) {
+        result = measure(trial, watched, loads);
+      }
       if (request.mayRepeat() && result.hadMemoryTaken()) {
         reporting.awaitReported(reporting.mark());
         return measure(trial, watched, loads).asRepeat();
       }
       return result;
     }
+  }
+
+  private static boolean stillCompiles(LoadResult result) {
+    return result
+        .trial()
+        .warmth()
+        .map(WarmUpStats::compilerCores)
+        .filter(cores -> cores > SETTLED_CORES)
+        .isPresent();
   }
 
   private LoadResult measure(Trial trial, WatchedLoad watched, List<OpenLoad> loads)

@@ -126,9 +126,12 @@ record LoadMetrics(
     boolean missed = verdict().missed();
     WarmUpStats warmth = result().warmth().orElseThrow();
     boolean overloaded = OVERLOAD_FACTOR * load.acknowledgedInTime() < load.offered();
+    // A little compiling lengthens the tail, but costs no throughput.
+    double harmlessCores =
+        missed ? WarmUpStats.maxCoresInClosedLoop(log.replicas()) : maxCompilerCores();
     builder.limit(
         warmth
-            .limit(builder.ok().cost(), maxCompilerCores())
+            .limit(builder.ok().cost(), harmlessCores)
             .filter(_ -> !overloaded)
             .orElseGet(() -> warmth.withColdCache(limit(builder.ok(), missed))));
     slowWriteBack()

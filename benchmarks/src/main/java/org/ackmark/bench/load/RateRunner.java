@@ -53,7 +53,7 @@ final class RateRunner implements AutoCloseable {
 
   RateRunner(LoadPlan plan, Recording recording) {
     this.plan = plan;
-    this.workers = new WarmWorkers(LoadMain.class, plan.heap());
+    this.workers = new WarmWorkers(LoadMain.class, plan.heap().oneOf(1));
     this.recording = recording;
   }
 
@@ -138,7 +138,8 @@ final class RateRunner implements AutoCloseable {
                 windowNs,
                 Math.min(expectedBytes, MAX_PREPARED_BYTES) / log.shards(),
                 newFiles,
-                mayRepeat(log, scenario, windowNs)));
+                mayRepeat(log, scenario, windowNs),
+                mayRepeat(log, scenario, windowNs) && settles(log)));
     TrialResult trial =
         ObservationFactory.examined(result.trial(), log, folder, recording.results());
     recording.settle(List.of(folder));
@@ -154,6 +155,13 @@ final class RateRunner implements AutoCloseable {
         && scenario.running().isEmpty()
         && windowNs <= MAX_REPEATED_NS
         && plan.slo().filter(it -> it.statistics().contains(Slo.Statistic.MAX)).isEmpty();
+  }
+
+  /**
+   * Replicas compile for longest. In {@code tune}, which has no blocks, the search settles them.
+   */
+  private boolean settles(LogSpec log) {
+    return log.replicas() > 1 && plan.blocks() > 1 && plan.warmUp().automatic();
   }
 
   /** Returns whether a running JVM has already compiled all that this step of a curve needs. */

@@ -175,7 +175,8 @@ class LoadSessionIT {
             100 * MS,
             0,
             /* newFiles= */ false,
-            /* mayRepeat= */ false);
+            /* mayRepeat= */ false,
+            /* settles= */ false);
     try (Worker worker = Worker.of(LoadMain.class)) {
       return LoadResult.failed(worker.call(request, 0).failure());
     }
