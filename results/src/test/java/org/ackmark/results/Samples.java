@@ -150,6 +150,7 @@ public final class Samples {
         List.of(target()),
         List.of(new NetworkInterface("eth0", true, "ena", null, 25_000, 9001, null)),
         Parameters.of(Map.of("dirtyRatioPercent", 20)),
+        null,
         null);
   }
 

@@ -1,7 +1,7 @@
 package org.ackmark.bench.jmh;
 
 import java.util.concurrent.TimeUnit;
-import org.ackmark.bench.process.Heap;
+import org.ackmark.bench.machine.Heap;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;

@@ -14,6 +14,9 @@ import org.ackmark.results.environment.Device;
  * @param kind the device type, such as {@code virtio}, {@code scsi}, {@code partition}, {@code dm}
  *     or {@code loop}; {@code other} if the type is not recognised
  * @param detail function of a stacked device, such as {@code crypt} or {@code raid1}
+ * @param volatileCache whether the device itself reports a volatile cache, whatever the kernel was
+ *     told; empty if its driver does not say
+ * @param repair the state of a RAID that is not sound and idle, such as {@code degraded}
  * @param below the underlying devices; empty for a disk
  * @param counting the {@code /sys} directories with the request and flush counters: the device's
  *     own directory or, for a multipath NVMe drive, one directory per hidden path device
@@ -24,8 +27,26 @@ public record BlockDevice(
     Optional<String> detail,
     Optional<Long> nrRequests,
     Optional<Boolean> discards,
+    Optional<Boolean> volatileCache,
+    Optional<String> repair,
     List<BlockDevice> below,
     List<Path> counting) {
+  BlockDevice on(List<BlockDevice> devices) {
+    return new BlockDevice(
+        recorded, kind, detail, nrRequests, discards, volatileCache, repair, devices, counting);
+  }
+
+  /** Returns whether the kernel counts its writes and its busy time. */
+  boolean hasIoStats() {
+    return counting.stream()
+        .allMatch(at -> KernelFiles.flag(at.resolve("queue/iostats")).orElse(true));
+  }
+
+  /** Returns whether the device and the kernel agree that it has no volatile cache. */
+  public boolean needsNoFlush() {
+    return isWriteThrough() && volatileCache.equals(Optional.of(false));
+  }
+
   /** Returns the kernel's name, such as {@code nvme0n1}. */
   public String name() {
     return recorded.name();
@@ -52,12 +73,17 @@ public record BlockDevice(
   }
 
   /** Returns whether the kernel sends the device no flushes. */
-  boolean isWriteThrough() {
+  public boolean isWriteThrough() {
     return "write through".equals(recorded.writeCache());
   }
 
   Optional<DeviceCounters> counters() {
     return counters(counting);
+  }
+
+  /** Returns the sum of the devices' counters; empty if there is none, or one has none. */
+  static Optional<DeviceCounters> sum(List<BlockDevice> devices) {
+    return counters(devices.stream().flatMap(it -> it.counting.stream()).toList());
   }
 
   static Optional<DeviceCounters> counters(List<Path> folders) {

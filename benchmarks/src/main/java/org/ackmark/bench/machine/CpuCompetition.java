@@ -19,11 +19,9 @@ import java.util.stream.Stream;
  * <p>A reading opens one file for each thread, so take it outside timed code. Immutable.
  */
 public final class CpuCompetition {
-  private static final String ALLOWED = "Cpus_allowed_list:";
-
   private final KernelFiles files;
   private final List<Long> pids;
-  private final BitSet cpus = new BitSet();
+  private final BitSet cpus;
   private final Optional<Reading> first;
 
   private record Scheduled(long runningNs, long waitingNs) {}
@@ -34,14 +32,7 @@ public final class CpuCompetition {
   CpuCompetition(KernelFiles files, List<Long> pids) {
     this.files = files;
     this.pids = List.copyOf(pids);
-    for (String line : KernelFiles.lines(files.proc().resolve("self/status"))) {
-      if (line.startsWith(ALLOWED)) {
-        for (String range : line.substring(ALLOWED.length()).strip().split(",", -1)) {
-          String[] ends = range.split("-", -1);
-          cpus.set((int) number(ends, 0), (int) number(ends, ends.length - 1) + 1);
-        }
-      }
-    }
+    this.cpus = CpuInfo.allowed(files);
     this.first = read();
   }
 

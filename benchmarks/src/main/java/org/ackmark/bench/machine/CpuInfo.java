@@ -1,6 +1,7 @@
 package org.ackmark.bench.machine;
 
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -8,6 +9,7 @@ import org.ackmark.results.environment.Cpu;
 
 /** Parses {@code /proc/cpuinfo}, which has one group of {@code key : value} lines per CPU. */
 record CpuInfo(List<String> lines) {
+  private static final String ALLOWED = "Cpus_allowed_list:";
   private static final Path GOVERNOR = Path.of("devices/system/cpu/cpu0/cpufreq/scaling_governor");
 
   static CpuInfo read(KernelFiles files) {
@@ -26,6 +28,24 @@ record CpuInfo(List<String> lines) {
         KernelFiles.text(files.sys().resolve(GOVERNOR)).orElse(null),
         first("microcode").orElse(null),
         first("bogomips").map(KernelFiles::decimal).orElse(null));
+  }
+
+  /** Returns the CPUs that this process may use, as in {@code 0-3,8}; empty if unknown. */
+  static Optional<String> allowedList(KernelFiles files) {
+    return KernelFiles.lines(files.proc().resolve("self/status")).stream()
+        .filter(line -> line.matches(ALLOWED + "\\s*\\d+([-,]\\d+)*"))
+        .map(line -> line.substring(ALLOWED.length()).strip())
+        .findFirst();
+  }
+
+  /** Returns the same as a set; empty if unknown. */
+  static BitSet allowed(KernelFiles files) {
+    BitSet cpus = new BitSet();
+    for (String range : allowedList(files).map(it -> it.split(",", -1)).orElse(new String[0])) {
+      String[] ends = range.split("-", -1);
+      cpus.set(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]) + 1);
+    }
+    return cpus;
   }
 
   /** Returns whether the CPU reports a hypervisor; absent on architectures without such a flag. */

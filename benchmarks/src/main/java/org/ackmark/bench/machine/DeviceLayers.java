@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.ackmark.results.verdict.Gap;
 
 /** Follows a sync through block devices, and from a loop device back to {@link MountLayers}. */
@@ -23,7 +22,17 @@ record DeviceLayers(DeviceTree tree, MountLayers mounts) {
    *     cache lies below it
    */
   SyncPath follow(Path directory, Optional<Gap> unflushed) {
-    BlockDevice device = tree.describe(directory, List.of());
+    BlockDevice device = tree.describe(directory);
+    SyncPath path =
+        mounts
+            .deeper()
+            .map(next -> new DeviceLayers(tree, next).from(device, directory, unflushed))
+            .orElseGet(() -> unknown(device.name()));
+    return path.on(List.of(device.on(path.devices())));
+  }
+
+  /** Returns the path from a device, as yet with the devices below it as its topmost. */
+  private SyncPath from(BlockDevice device, Path directory, Optional<Gap> unflushed) {
     String name = device.name();
     if (device.kind().equals("partition")) {
       return SyncPath.through(name, List.of(follow(directory.getParent(), unflushed)));
@@ -42,12 +51,20 @@ record DeviceLayers(DeviceTree tree, MountLayers mounts) {
       SyncPath path = SyncPath.through(name, members);
       // The paths of a multipath device count no flushes.
       return device.detail().equals(Optional.of("mpath"))
-          ? new SyncPath(path.layers(), List.of(device), path.dropped(), path.lost())
+          ? new SyncPath(
+              path.layers(), path.devices(), List.of(device), path.dropped(), path.lost())
           : path;
     }
-    if (skipped.isPresent() && hasVolatileCache(directory, device)) {
-      return SyncPath.droppedBy(name, skipped.get().reason(), skipped.get().remedy());
-    }
+    SyncPath path = last(device, directory);
+    boolean cached = !device.isWriteThrough() || device.volatileCache().orElse(false);
+    return skipped
+        .filter(_ -> cached)
+        .map(gap -> SyncPath.droppedBy(name, gap.reason(), gap.remedy()).on(path.devices()))
+        .orElse(path);
+  }
+
+  private SyncPath last(BlockDevice device, Path directory) {
+    String name = device.name();
     if (device.kind().equals("loop")) {
       return KernelFiles.text(directory.resolve("loop/backing_file"))
           .map(file -> loop(name, file))
@@ -80,20 +97,6 @@ record DeviceLayers(DeviceTree tree, MountLayers mounts) {
         !device.isWriteThrough(),
         device.name() + " is set to write through, so the cache below it is never flushed",
         "write 'write back' to /sys/block/" + device.name() + "/queue/write_cache");
-  }
-
-  /**
-   * Asks the driver too, because a write to {@code queue/write_cache} changes only the kernel's
-   * view. The NVMe driver offers FUA only with a volatile cache. A loop device has the page cache.
-   */
-  private static boolean hasVolatileCache(Path directory, BlockDevice device) {
-    Path scsi = directory.resolve("device/scsi_disk");
-    return !device.isWriteThrough()
-        || device.kind().equals("loop")
-        || (device.kind().equals("nvme") && Boolean.TRUE.equals(device.recorded().fua()))
-        || Stream.concat(Stream.of(directory), KernelFiles.entries(scsi))
-            .flatMap(driver -> KernelFiles.text(driver.resolve("cache_type")).stream())
-            .anyMatch(type -> type.startsWith("write back"));
   }
 
   private static SyncPath unknown(String name) {

@@ -9,29 +9,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ackmark.results.environment.Device;
+import org.ackmark.results.text.Phrases;
 
-/**
- * Resolves the stack of block devices under a mount. Follows a partition to its disk, a
- * device-mapper or RAID device to its members, and a loop device to its backing file.
- */
-record DeviceTree(KernelFiles files, MountTable mounts) {
-  /** Stacks have two to four levels. The limit guards against cycles. */
-  private static final int MAX_DEPTH = 10;
-
+/** Finds block devices in {@code /sys}, and describes them. {@link DeviceLayers} stacks them. */
+record DeviceTree(KernelFiles files) {
   /** Prefixes of device names, and the kind of device for each. */
   private static final String KINDS =
       "nvme=nvme vd=virtio sd=scsi xvd=xen dm-=dm md=md loop=loop mmcblk=mmc pmem=pmem nbd=nbd"
           + " rbd=rbd zram=zram ram=ram bcache=bcache";
 
   private static final Pattern NVME = Pattern.compile("(nvme\\d+)(n\\d+)");
-
-  Optional<BlockDevice> below(Mount mount) {
-    return below(mount, 0);
-  }
-
-  private Optional<BlockDevice> below(Mount mount, int depth) {
-    return folder(mount).flatMap(folder -> device(folder, depth));
-  }
 
   Optional<Path> folder(Mount mount) {
     return KernelFiles.real(files.sys().resolve("dev/block").resolve(mount.device()))
@@ -60,27 +47,6 @@ record DeviceTree(KernelFiles files, MountTable mounts) {
     return KernelFiles.real(files.sys().resolve("class/block").resolve(name));
   }
 
-  private Optional<BlockDevice> device(Path folder, int depth) {
-    return depth > MAX_DEPTH
-        ? Optional.empty()
-        : Optional.of(describe(folder, below(folder, depth + 1)));
-  }
-
-  private List<BlockDevice> below(Path folder, int depth) {
-    if (Files.exists(folder.resolve("partition"))) {
-      return device(folder.getParent(), depth).stream().toList();
-    }
-    Optional<String> backing = KernelFiles.text(folder.resolve("loop/backing_file"));
-    if (backing.isPresent()) {
-      return mounts.holding(KernelFiles.path(backing.get())).flatMap(m -> below(m, depth)).stream()
-          .toList();
-    }
-    return KernelFiles.names(folder.resolve("slaves")).stream()
-        .flatMap(member -> byName(member).stream())
-        .flatMap(member -> device(member, depth).stream())
-        .toList();
-  }
-
   /** {@code nvme0n1} is reached by {@code nvme0c0n1}, {@code nvme0c1n1} and so on. */
   private List<Path> paths(String name) {
     Matcher drive = NVME.matcher(name);
@@ -94,7 +60,8 @@ record DeviceTree(KernelFiles files, MountTable mounts) {
         .toList();
   }
 
-  BlockDevice describe(Path folder, List<BlockDevice> below) {
+  /** Returns a device without those below it. */
+  BlockDevice describe(Path folder) {
     String name = folder.getFileName().toString();
     String kind = kind(folder, name);
     Optional<String> detail = detail(folder);
@@ -122,8 +89,37 @@ record DeviceTree(KernelFiles files, MountTable mounts) {
         detail,
         KernelFiles.number(queue.resolve("nr_requests")),
         KernelFiles.number(queue.resolve("discard_max_bytes")).map(bytes -> bytes > 0),
-        below,
+        volatileCache(folder, kind, recorded),
+        repair(folder),
+        List.of(),
         counting);
+  }
+
+  /**
+   * Asks the driver, because a write to {@code queue/write_cache} changes only the kernel's view.
+   * The NVMe driver offers FUA only with a volatile cache. A loop device has the page cache.
+   */
+  private static Optional<Boolean> volatileCache(Path folder, String kind, Device recorded) {
+    return switch (kind) {
+      case "loop" -> Optional.of(true);
+      case "nvme" -> Optional.ofNullable(recorded.fua());
+      default ->
+          Stream.concat(Stream.of(folder), KernelFiles.entries(folder.resolve("device/scsi_disk")))
+              .flatMap(driver -> KernelFiles.text(driver.resolve("cache_type")).stream())
+              .map(type -> type.startsWith("write back"))
+              .reduce(Boolean::logicalOr);
+    };
+  }
+
+  private static Optional<String> repair(Path folder) {
+    String degraded =
+        KernelFiles.number(folder.resolve("md/degraded")).orElse(0L) > 0 ? "degraded" : null;
+    String action =
+        KernelFiles.text(folder.resolve("md/sync_action"))
+            .filter(it -> !it.matches("idle|frozen"))
+            .map(it -> it.equals("recover") ? "rebuilding" : "running a " + it)
+            .orElse(null);
+    return Optional.of(Phrases.joined(" and ", degraded, action)).filter(it -> !it.isEmpty());
   }
 
   /** Returns the text of the first of these files that exists; null if none does. */

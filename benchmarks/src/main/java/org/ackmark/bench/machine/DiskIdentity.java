@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -26,17 +27,20 @@ public final class DiskIdentity {
     }
     return SyncPath.of(second).verdict() instanceof Verdict.Failed
         ? BackgroundUse.Disks.NO_DISK
-        : relation(MeasuredDirectory.of(first).device(), MeasuredDirectory.of(second).device());
+        : relation(MeasuredDirectory.of(first).devices(), MeasuredDirectory.of(second).devices());
   }
 
-  static BackgroundUse.Disks relation(Optional<BlockDevice> first, Optional<BlockDevice> second) {
+  static BackgroundUse.Disks relation(List<BlockDevice> first, List<BlockDevice> second) {
     if (first.isEmpty() || second.isEmpty()) {
       return BackgroundUse.Disks.UNKNOWN;
     }
-    if (meet(ownQueues(first.get()), ownQueues(second.get()))) {
+    if (meet(
+        first.stream().flatMap(DiskIdentity::ownQueues),
+        second.stream().flatMap(DiskIdentity::ownQueues))) {
       return BackgroundUse.Disks.SAME;
     }
-    return meet(first.get().disks(), second.get().disks())
+    return meet(
+            first.stream().flatMap(BlockDevice::disks), second.stream().flatMap(BlockDevice::disks))
         ? BackgroundUse.Disks.SAME_BELOW
         : BackgroundUse.Disks.SEPARATE;
   }

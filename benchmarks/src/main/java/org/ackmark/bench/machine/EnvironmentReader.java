@@ -56,6 +56,7 @@ public final class EnvironmentReader {
         measured.stream().map(EnvironmentReader::target).toList(),
         NetworkReader.read(files),
         facts(files, measured),
+        null,
         null);
   }
 
@@ -119,6 +120,7 @@ public final class EnvironmentReader {
   static List<String> arguments(List<String> all) {
     return all.stream()
         .filter(EnvironmentReader::changesCode)
+        .filter(it -> !it.startsWith(Heap.LIMIT)) // the launcher's follows the free memory
         .map(EnvironmentReader::withoutPath)
         .toList();
   }
@@ -155,10 +157,7 @@ public final class EnvironmentReader {
         directory.fileSystem(),
         directory.mount().map(Mount::options).orElse(List.of()),
         directory.freeBytes().orElse(null),
-        directory.device().stream()
-            .flatMap(BlockDevice::chain)
-            .map(BlockDevice::recorded)
-            .toList());
+        directory.chain().map(BlockDevice::recorded).toList());
   }
 
   private static Parameters facts(KernelFiles files, List<MeasuredDirectory> directories) {
@@ -171,6 +170,11 @@ public final class EnvironmentReader {
     files
         .proc("sys/net/ipv4/tcp_congestion_control")
         .ifPresent(v -> facts.put("tcpCongestionControl", v));
+    CpuInfo.allowedList(files)
+        .ifPresent(list -> {
+          facts.put("allowedCpus", list);
+          facts.put(Environment.ALLOWED_THREADS, (long) CpuInfo.allowed(files).cardinality());
+        });
     turbo(files).ifPresent(v -> facts.put("turbo", v));
     long nodes =
         KernelFiles.names(files.sys().resolve("devices/system/node")).stream()

@@ -7,7 +7,8 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Background disk, CPU and network activity, sampled while this process was idle.
  *
- * @param busyPercent share of the time in which the busiest disk had requests in flight
+ * @param busyPercent share of the time in which the busiest disk had requests in flight; empty if a
+ *     disk does not count it, unless another one was busy
  * @param requests reads and writes that all disks completed
  * @param stealPercent share of the CPU time that the hypervisor gave to other machines
  * @param networkErrors number of damaged packets on physical network interfaces
@@ -47,14 +48,20 @@ public record IdleWatch(
     double elapsedMs = (System.nanoTime() - start) / 1e6;
     Optional<Double> busyPercent = Optional.empty();
     long requests = 0;
+    boolean blind = false;
     for (int i = 0; i < disks.size(); i++) {
       Optional<DeviceCounters> after = disks.get(i).counters();
-      if (before.get(i).isPresent() && after.isPresent()) {
+      if (before.get(i).isPresent() && after.isPresent() && disks.get(i).hasIoStats()) {
         DeviceCounters added = after.get().since(before.get(i).get());
         requests += added.reads() + added.writes();
         double percent = Math.min(100, 100 * added.busyMs() / elapsedMs);
         busyPercent = Optional.of(Math.max(percent, busyPercent.orElse(0.0)));
+      } else {
+        blind = true;
       }
+    }
+    if (blind) {
+      busyPercent = busyPercent.filter(percent -> percent > QUIET_PERCENT);
     }
     Optional<Double> stealPercent =
         cpuBefore.flatMap(

@@ -17,8 +17,7 @@ import org.ackmark.results.environment.Device;
  *
  * @param mount the mount that contains the directory; absent if the kernel does not report the
  *     mount
- * @param device the underlying block device; absent in containers and on file systems without a
- *     block device
+ * @param devices the topmost block devices below it, which are several for a pool; none if hidden
  * @param options the effective mount options, including ext4 superblock defaults that the mount
  *     table omits
  * @param journal whether ext4 keeps a journal; absent for other file systems
@@ -26,7 +25,7 @@ import org.ackmark.results.environment.Device;
 public record MeasuredDirectory(
     Path path,
     Optional<Mount> mount,
-    Optional<BlockDevice> device,
+    List<BlockDevice> devices,
     List<String> options,
     Optional<Boolean> journal,
     Optional<Long> totalBytes,
@@ -41,16 +40,15 @@ public record MeasuredDirectory(
 
   /** Examines a directory, which need not exist. */
   public static MeasuredDirectory of(Path path, KernelFiles files) {
-    MountTable mounts = MountTable.read(files);
-    Optional<Mount> mount = mounts.holding(path);
-    Optional<BlockDevice> device = mount.flatMap(new DeviceTree(files, mounts)::below);
+    Optional<Mount> mount = MountTable.read(files).holding(path);
+    List<BlockDevice> devices = mount.map(it -> SyncPath.of(it, files).devices()).orElse(List.of());
     boolean known = path.toFile().getTotalSpace() > 0;
     return new MeasuredDirectory(
         path,
         mount,
-        device,
-        options(mount, device, files),
-        journal(mount, device, files),
+        devices,
+        options(mount, devices, files),
+        journal(mount, devices, files),
         known ? Optional.of(path.toFile().getTotalSpace()) : Optional.empty(),
         known ? Optional.of(path.toFile().getUsableSpace()) : Optional.empty());
   }
@@ -84,12 +82,22 @@ public record MeasuredDirectory(
 
   /** Returns the disks at the bottom of the device stack; none if unknown. */
   public List<BlockDevice> disks() {
-    return device.map(d -> d.disks().toList()).orElse(List.of());
+    return devices.stream().flatMap(BlockDevice::disks).distinct().toList();
+  }
+
+  /** Returns all devices below it, each before those on which it lies. */
+  public Stream<BlockDevice> chain() {
+    return devices.stream().flatMap(BlockDevice::chain);
+  }
+
+  /** Describes the devices, such as {@code md0 (raid1) on sda + sdb}; empty if they are hidden. */
+  public Optional<String> describeDevices() {
+    return devices.stream().map(BlockDevice::describe).reduce((one, next) -> one + " + " + next);
   }
 
   /** Returns the devices that count the flushes of the disks; none if unknown. */
   public List<BlockDevice> countingFlushes() {
-    return device.map(d -> d.countingFlushes().toList()).orElse(List.of());
+    return devices.stream().flatMap(BlockDevice::countingFlushes).distinct().toList();
   }
 
   /**
@@ -117,7 +125,7 @@ public record MeasuredDirectory(
   }
 
   private static OptionalLong flushes(List<BlockDevice> counting) {
-    return BlockDevice.counters(counting.stream().flatMap(d -> d.counting().stream()).toList())
+    return BlockDevice.sum(counting)
         .flatMap(DeviceCounters::flushes)
         .map(OptionalLong::of)
         .orElse(OptionalLong.empty());
@@ -146,7 +154,7 @@ public record MeasuredDirectory(
 
   /** Returns the write requests to the device since boot; empty if it counts none. */
   public Optional<Long> writes() {
-    return device.flatMap(BlockDevice::counters).map(DeviceCounters::writes);
+    return BlockDevice.sum(devices).map(DeviceCounters::writes);
   }
 
   /** Returns whether all disks report that they have no volatile cache. */
@@ -178,7 +186,7 @@ public record MeasuredDirectory(
     return fileSystem()
         + (journal.equals(Optional.of(false)) ? " without journal" : "")
         + " on "
-        + device.map(BlockDevice::describe).orElse("an unknown device")
+        + describeDevices().orElse("an unknown device")
         + disks().stream().findFirst().map(MeasuredDirectory::describe).orElse("");
   }
 
@@ -193,9 +201,9 @@ public record MeasuredDirectory(
   }
 
   private static List<String> options(
-      Optional<Mount> mount, Optional<BlockDevice> device, KernelFiles files) {
+      Optional<Mount> mount, List<BlockDevice> devices, KernelFiles files) {
     Stream<String> inForce =
-        device.stream()
+        devices.stream()
             .map(d -> files.proc().resolve("fs/ext4").resolve(d.name()).resolve("options"))
             .flatMap(file -> KernelFiles.lines(file).stream());
     return Stream.concat(mount.stream().flatMap(m -> m.options().stream()), inForce)
@@ -204,10 +212,10 @@ public record MeasuredDirectory(
   }
 
   private static Optional<Boolean> journal(
-      Optional<Mount> mount, Optional<BlockDevice> device, KernelFiles files) {
+      Optional<Mount> mount, List<BlockDevice> devices, KernelFiles files) {
     return mount
         .filter(m -> m.type().equals("ext4"))
-        .flatMap(_ -> device)
+        .flatMap(_ -> devices.stream().findFirst())
         .flatMap(d -> files.sys("fs/ext4/" + d.name() + "/journal_task"))
         .map(task -> !task.equals("<none>"));
   }

@@ -13,11 +13,11 @@ import org.ackmark.results.verdict.Gap;
  * Follows a sync through file systems. {@link DeviceLayers} continues below them.
  *
  * @param process the directory in {@code /proc} of the process that syncs
- * @param depth the number of file systems above this one
+ * @param depth the number of layers above this one
  */
 record MountLayers(KernelFiles files, Path process, int depth) {
   /** The limit guards against cycles. */
-  private static final int MAX_DEPTH = 10;
+  private static final int MAX_DEPTH = 16;
 
   private static final Set<String> VOLATILE = Set.of("volatile", "fsync=volatile");
   private static final Set<String> NO_FLUSH =
@@ -30,9 +30,10 @@ record MountLayers(KernelFiles files, Path process, int depth) {
     }
     if (mount.remote()) {
       return SyncPath.lostAt(
-          mount.type(),
-          name(mount) + " hands syncs to a server or a process, which may ignore them",
-          "check the directory that it serves, or " + SyncPath.USE_A_DISK);
+              mount.type(),
+              name(mount) + " hands syncs to a server or a process, which may ignore them",
+              "check the directory that it serves, or " + SyncPath.USE_A_DISK)
+          .on(onDevices(mount).devices());
     }
     return switch (mount.type()) {
       case "overlay" -> overlay(mount);
@@ -65,6 +66,11 @@ record MountLayers(KernelFiles files, Path process, int depth) {
     return Optional.empty();
   }
 
+  /** Returns the walk one layer further down; empty if that is too deep. */
+  Optional<MountLayers> deeper() {
+    return Optional.of(new MountLayers(files, process, depth + 1)).filter(_ -> depth <= MAX_DEPTH);
+  }
+
   private SyncPath overlay(Mount mount) {
     if (mount.options().stream().anyMatch(VOLATILE::contains)) {
       return SyncPath.droppedBy(
@@ -88,7 +94,7 @@ record MountLayers(KernelFiles files, Path process, int depth) {
   }
 
   private SyncPath onDevices(Mount mount) {
-    DeviceTree tree = new DeviceTree(files, MountTable.read(files));
+    DeviceTree tree = new DeviceTree(files);
     Optional<Path> device = tree.folder(mount);
     if (device.isEmpty()) {
       return SyncPath.lostAt(

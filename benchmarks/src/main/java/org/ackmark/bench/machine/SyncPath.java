@@ -14,12 +14,17 @@ import org.ackmark.results.verdict.Verdict;
  * writes nothing and needs no privileges. Immutable.
  *
  * @param layers the layers from the top, such as {@code overlay on ext4 on vda}
+ * @param devices the topmost block devices, each with those below it, even if syncs are dropped
  * @param disks the devices at the bottom that count the requests
  * @param dropped the layer that drops syncs, and the remedy
  * @param lost the layer below which nothing is known, and the remedy
  */
 public record SyncPath(
-    String layers, List<BlockDevice> disks, Optional<Gap> dropped, Optional<Gap> lost) {
+    String layers,
+    List<BlockDevice> devices,
+    List<BlockDevice> disks,
+    Optional<Gap> dropped,
+    Optional<Gap> lost) {
   static final String USE_A_DISK = "choose a directory on a local disk";
 
   private enum Needed implements Evidence {
@@ -77,16 +82,22 @@ public record SyncPath(
     return disks.isEmpty() && dropped.isEmpty();
   }
 
+  SyncPath on(List<BlockDevice> topmost) {
+    return new SyncPath(layers, topmost, disks, dropped, lost);
+  }
+
   static SyncPath endingAt(BlockDevice disk) {
-    return new SyncPath(disk.name(), List.of(disk), Optional.empty(), Optional.empty());
+    return new SyncPath(disk.name(), List.of(), List.of(disk), Optional.empty(), Optional.empty());
   }
 
   static SyncPath droppedBy(String layer, String reason, String remedy) {
-    return new SyncPath(layer, List.of(), Optional.of(new Gap(reason, remedy)), Optional.empty());
+    return new SyncPath(
+        layer, List.of(), List.of(), Optional.of(new Gap(reason, remedy)), Optional.empty());
   }
 
   static SyncPath lostAt(String layer, String reason, String remedy) {
-    return new SyncPath(layer, List.of(), Optional.empty(), Optional.of(new Gap(reason, remedy)));
+    return new SyncPath(
+        layer, List.of(), List.of(), Optional.empty(), Optional.of(new Gap(reason, remedy)));
   }
 
   /** Returns the path through a layer whose data may lie on any of its members. */
@@ -95,6 +106,7 @@ public record SyncPath(
         members.stream()
             .map(SyncPath::layers)
             .collect(Collectors.joining(" + ", layer + " on ", "")),
+        members.stream().flatMap(member -> member.devices.stream()).distinct().toList(),
         members.stream().flatMap(member -> member.disks.stream()).distinct().toList(),
         first(members.stream().map(SyncPath::dropped)),
         first(members.stream().map(SyncPath::lost)));

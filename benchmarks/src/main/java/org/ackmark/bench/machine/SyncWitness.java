@@ -100,14 +100,12 @@ public record SyncWitness(SyncPath path, int syncs, int reached) {
 
   /** Unknown layers may drop flushes, so writes prove nothing about a device with a cache. */
   private static List<Candidate> allDevices(KernelFiles files) {
-    DeviceTree tree = new DeviceTree(files, MountTable.read(files));
+    DeviceTree tree = new DeviceTree(files);
     DeviceLayers layers =
         new DeviceLayers(tree, new MountLayers(files, files.proc().resolve("self"), 0));
     return KernelFiles.names(files.sys().resolve("block")).stream()
         .flatMap(name -> tree.byName(name).stream())
-        .map(at ->
-            new Candidate(
-                layers.follow(at, Optional.empty()), List.of(tree.describe(at, List.of()))))
+        .map(at -> new Candidate(layers.follow(at, Optional.empty()), List.of(tree.describe(at))))
         .filter(each -> each.path.dropped().isPresent() || each.path.disks().equals(each.counting))
         .filter(each ->
             each.counting.stream().allMatch(d -> d.isWriteThrough() || flushes(d).isPresent()))
@@ -123,17 +121,12 @@ public record SyncWitness(SyncPath path, int syncs, int reached) {
   }
 
   static Optional<Long> writes(BlockDevice device) {
-    return device.counters().map(DeviceCounters::writes).filter(_ -> countsWrites(device));
+    return device.counters().map(DeviceCounters::writes).filter(_ -> device.hasIoStats());
   }
 
   private static Optional<Long> flushes(BlockDevice device) {
     return device.isWriteThrough()
         ? Optional.empty()
         : device.counters().flatMap(DeviceCounters::flushes);
-  }
-
-  private static boolean countsWrites(BlockDevice device) {
-    return device.counting().stream()
-        .allMatch(at -> KernelFiles.flag(at.resolve("queue/iostats")).orElse(true));
   }
 }

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  * Each reading opens a few small files, so call this class outside timed code. Thread-safe.
  *
  * <p>The byte count comes from the sectors written to the file system's block device. It includes
- * journal writes and writes by other processes, and counts mirrored writes once.
+ * journal writes and writes by other processes, and counts mirrored writes once, unless the file
+ * system itself mirrors them.
  *
  * <p>The per-process counter {@code write_bytes} in {@code /proc/self/io} is not used, because it
  * overstates the bytes written. It counts pages when they become dirty, even if they never reach
@@ -21,12 +22,13 @@ import java.util.stream.Stream;
  * <p>The CPU time advances in steps of 10 ms. It includes the JVM's JIT compiler and garbage
  * collector, but not the kernel's own threads, such as those for write-back and the journal.
  */
-public record UsageCounter(Optional<BlockDevice> device, List<ProcessHandle> processes) {
+public record UsageCounter(List<BlockDevice> devices, List<ProcessHandle> processes) {
 
   /** Returns the counter for a directory and this process. */
   public static UsageCounter of(MeasuredDirectory directory) {
     return new UsageCounter(
-        directory.device().flatMap(UsageCounter::counting), List.of(ProcessHandle.current()));
+        directory.devices().stream().flatMap(it -> counting(it).stream()).toList(),
+        List.of(ProcessHandle.current()));
   }
 
   /**
@@ -35,12 +37,12 @@ public record UsageCounter(Optional<BlockDevice> device, List<ProcessHandle> pro
    */
   public UsageCounter withDescendants() {
     ProcessHandle self = ProcessHandle.current();
-    return new UsageCounter(device, Stream.concat(Stream.of(self), self.descendants()).toList());
+    return new UsageCounter(devices, Stream.concat(Stream.of(self), self.descendants()).toList());
   }
 
   /** Returns a counter of CPU time only. */
   public UsageCounter withoutDevice() {
-    return new UsageCounter(Optional.empty(), processes);
+    return new UsageCounter(List.of(), processes);
   }
 
   /** Some kernels count nothing for a stacked device or for a partition of a multipath drive. */
@@ -57,14 +59,17 @@ public record UsageCounter(Optional<BlockDevice> device, List<ProcessHandle> pro
 
   /** Returns the bytes written since boot; absent without a device that counts them. */
   public OptionalLong deviceBytes() {
-    return device.flatMap(BlockDevice::counters).stream()
-        .mapToLong(DeviceCounters::writtenBytes)
-        .findFirst();
+    return BlockDevice.sum(devices).stream().mapToLong(DeviceCounters::writtenBytes).findFirst();
   }
 
-  /** Returns the time since boot in which the device had requests; absent without such a device. */
+  /**
+   * Returns the time since boot in which the device had requests; absent without exactly one that
+   * counts it.
+   */
   public Optional<Long> deviceBusyNs() {
-    return device.flatMap(BlockDevice::counters).map(it -> it.busyMs() * 1_000_000);
+    return BlockDevice.sum(devices)
+        .filter(_ -> devices.size() == 1 && devices.getFirst().hasIoStats())
+        .map(it -> it.busyMs() * 1_000_000);
   }
 
   private OptionalLong cpuNs() {

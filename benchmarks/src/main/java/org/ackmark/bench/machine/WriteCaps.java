@@ -13,8 +13,8 @@ public record WriteCaps(Long writesPerSecond, Long bytesPerSecond) {
   /** Returns the tightest caps on the devices below a directory. */
   public static WriteCaps of(MeasuredDirectory directory, KernelFiles files) {
     List<String> numbers =
-        directory.device().stream()
-            .flatMap(BlockDevice::chain)
+        directory
+            .chain()
             .flatMap(device -> files.sys("class/block/" + device.name() + "/dev").stream())
             .toList();
     return parse(CgroupDirectories.read(files).ioLimits().toList(), numbers);

@@ -3,7 +3,9 @@ package org.ackmark.bench.machine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.Tool;
 import org.ackmark.results.verdict.Gap;
@@ -13,6 +15,9 @@ final class ZfsDataset {
   static final String TYPE = "zfs";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** Every measurement examines its directory, and should not start programs for that. */
+  private static final Map<List<String>, String> ANSWERS = new ConcurrentHashMap<>();
 
   private ZfsDataset() {}
 
@@ -39,7 +44,7 @@ final class ZfsDataset {
             "the settings or disks of the ZFS dataset " + dataset + " are not visible",
             "run Ackmark where the commands zfs and zpool work");
     KernelFiles files = mounts.files();
-    DeviceTree tree = new DeviceTree(files, MountTable.read(files));
+    DeviceTree tree = new DeviceTree(files);
     DeviceLayers below = new DeviceLayers(tree, mounts);
     List<SyncPath> members =
         devices(listing)
@@ -70,7 +75,11 @@ final class ZfsDataset {
 
   private static String output(String... command) {
     try {
-      return Tool.of(List.of(command), TIMEOUT).runAsIo().strip();
+      List<String> words = List.of(command);
+      if (!ANSWERS.containsKey(words)) {
+        ANSWERS.put(words, Tool.of(words, TIMEOUT).runAsIo().strip());
+      }
+      return ANSWERS.get(words);
     } catch (IOException e) {
       return ""; // the disks' counters may still show where syncs end
     }

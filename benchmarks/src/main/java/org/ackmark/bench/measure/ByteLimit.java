@@ -14,8 +14,11 @@ import org.ackmark.bench.subject.LogSpec;
  * @param deviceBytes the limit for the device's counter
  * @param minLoggedBytes the number of bytes that the log must have written before the device's
  *     limit applies
+ * @param minNs for how long the writers must have worked before any limit applies
  */
-record ByteLimit(long loggedBytes, long deviceBytes, long minLoggedBytes) {
+record ByteLimit(long loggedBytes, long deviceBytes, long minLoggedBytes, long minNs) {
+  /** Only a fast disk writes this much in a window that is too short. Less is meant as a cap. */
+  private static final long GENEROUS_BYTES = 256L << 20;
 
   /** The device's limit applies only after this many records, which a 99th percentile needs. */
   private static final int MIN_RECORDS = 1_000;
@@ -29,7 +32,13 @@ record ByteLimit(long loggedBytes, long deviceBytes, long minLoggedBytes) {
             ? files.warmUpDeviceBytes(bytes, assignment.bytes(), recordBytes, assignment.writers())
             : bytes * files.deviceFactor();
 
-    return new ByteLimit(bytes, (long) onDevice, recordBytes * MIN_RECORDS * log.replicas());
+    return new ByteLimit(bytes, (long) onDevice, recordBytes * MIN_RECORDS * log.replicas(), 0);
+  }
+
+  /** Returns the limit for a log that reuses its files, and so needs no space for more bytes. */
+  ByteLimit outlastingAFastDisk() {
+    long ns = loggedBytes < GENEROUS_BYTES ? 0 : TrialResult.MIN_WINDOW_NS;
+    return new ByteLimit(loggedBytes, deviceBytes, minLoggedBytes, ns);
   }
 
   /** Returns a share of this limit. */
@@ -37,7 +46,8 @@ record ByteLimit(long loggedBytes, long deviceBytes, long minLoggedBytes) {
     return new ByteLimit(
         (long) (loggedBytes * share),
         (long) (deviceBytes * share),
-        (long) (minLoggedBytes * share));
+        (long) (minLoggedBytes * share),
+        minNs);
   }
 
   boolean isReached(long logged, LongSupplier onDevice) {

@@ -59,9 +59,15 @@ final class IterationWatch {
   }
 
   private void poll(HelperThread self) {
+    long workedNs = 0;
     for (long polls = 1; !self.stopped(); polls++) {
+      boolean working = group.isOpen();
+      long startNs = System.nanoTime();
       LockSupport.parkNanos(POLL_INTERVAL_NS);
-      if (group.isOpen() && isFull(polls % POLLS_PER_DEVICE_COUNT == 0)) {
+      workedNs += working && group.isOpen() ? System.nanoTime() - startNs : 0;
+      if (group.isOpen()
+          && workedNs >= limit.minNs()
+          && isFull(polls % POLLS_PER_DEVICE_COUNT == 0)) {
         sawEnd = true;
         atLimit.run();
         group.setOpen(false);

@@ -4,9 +4,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.AvailableMemory;
-import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.bench.process.Heap;
+import org.ackmark.bench.machine.Heap;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
@@ -127,16 +125,14 @@ public record ResourceNeeds(
         ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
             ? unix.getMaxFileDescriptorCount()
             : Long.MAX_VALUE;
-    // Heaps are sized by the whole memory, and the kernel can take back its cache for them.
-    long freeBytes = shards > 1 ? AvailableMemory.bytes(KernelFiles.live()) : Heap.roomBytes();
-    require(heap, jvms, freeBytes, Runtime.getRuntime().maxMemory(), maxFiles);
+    require(heap, jvms, Heap.roomBytes(), Runtime.getRuntime().maxMemory(), maxFiles);
   }
 
   /** A JVM may have {@code maxHeapBytes} of heap, and as much again in buffers. */
   void require(Heap heap, long jvms, long freeBytes, long maxHeapBytes, long maxFiles) {
     if (shards == 1) {
       long each = heap.oneOf(jvms).residentBytes() + followers * Heap.ofFollower().residentBytes();
-      if (jvms + followers > 1 && jvms * each > freeBytes) {
+      if (jvms * each > freeBytes) {
         throw new UsageException(
             "this plan needs about %s of memory for %s, but only %s is available; %s"
                 .formatted(
@@ -145,7 +141,7 @@ public record ResourceNeeds(
                     Quantities.size(freeBytes),
                     followers > 0
                         ? "use fewer replicas, or put them on other hosts with --ssh"
-                        : "choose fewer logs with --variant"));
+                        : jvms > 1 ? "choose fewer logs with --variant" : "free some memory"));
       }
       return;
     }

@@ -133,6 +133,9 @@ public final class Trial implements AutoCloseable {
   /** Begins an iteration. The writers must be idle. */
   public void begin(long durationNs, boolean warmUp) throws InterruptedException {
     ByteLimit limit = ByteLimit.of(assignment, target().spec(), warmUp);
+    if (!warmUp && rules.cleans() && !rules.compatible()) {
+      limit = limit.outlastingAFastDisk();
+    }
     warmingUp = warmUp;
     windowNs = durationNs;
     warmth = warmer.warmth();

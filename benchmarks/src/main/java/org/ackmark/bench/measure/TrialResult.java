@@ -25,7 +25,7 @@ public record TrialResult(
     List<HostUse> hosts,
     Breakdown breakdown) {
   /** A shorter window sees a burst, not the device. */
-  private static final long MIN_WINDOW_NS = 200_000_000;
+  static final long MIN_WINDOW_NS = 200_000_000;
 
   public static TrialResult failed(String why) {
     return new TrialResult(why, new Readings(), Latency.none(), null, List.of(), Breakdown.NONE);

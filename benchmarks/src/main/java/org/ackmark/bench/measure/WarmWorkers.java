@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
-import org.ackmark.bench.process.Heap;
+import org.ackmark.bench.machine.Heap;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 

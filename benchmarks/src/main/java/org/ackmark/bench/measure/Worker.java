@@ -18,6 +18,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.ackmark.bench.machine.Heap;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.bench.replicas.ReusedNodes;
 import org.ackmark.results.Quantities;
@@ -57,6 +58,9 @@ public final class Worker implements AutoCloseable {
   Worker(String classPath, Class<?> main, List<String> defaults, List<String> overrides) {
     List<String> flags = new ArrayList<>(JavaCommand.inherited());
 
+    if (defaults.stream().anyMatch(it -> it.startsWith(Heap.LIMIT))) {
+      flags.removeIf(it -> it.startsWith(Heap.LIMIT)); // the launcher's is higher
+    }
     flags.addAll(0, defaults);
     flags.addAll(overrides);
     flags.add("-XX:CompileCommand=quiet");

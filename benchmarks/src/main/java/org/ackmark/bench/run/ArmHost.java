@@ -1,8 +1,8 @@
 package org.ackmark.bench.run;
 
 import java.util.List;
+import org.ackmark.bench.machine.Heap;
 import org.ackmark.bench.measure.Worker;
-import org.ackmark.bench.process.Heap;
 
 /**
  * The worker JVM that runs JMH for one measurement. JMH either measures inside this worker or forks

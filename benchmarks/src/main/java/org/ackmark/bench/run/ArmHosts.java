@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.zip.ZipFile;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.Heap;
 import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.ClassPath;
-import org.ackmark.bench.process.Heap;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.session.MeasurementMethod;
@@ -51,7 +51,7 @@ final class ArmHosts implements AutoCloseable {
     this.reused =
         reuse.rehearsalNs() > 0
             ? WarmWorkers.compilingEagerly(HostMain.class, reuse.heap().oneOf(reuse.liveJvms()))
-            : new WarmWorkers(HostMain.class, reuse.heap());
+            : new WarmWorkers(HostMain.class, reuse.heap().oneOf(1));
   }
 
   /**

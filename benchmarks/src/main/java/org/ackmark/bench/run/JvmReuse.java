@@ -2,10 +2,10 @@ package org.ackmark.bench.run;
 
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.bench.machine.Heap;
 import org.ackmark.bench.measure.ResourceNeeds;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmWorkers;
-import org.ackmark.bench.process.Heap;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;

@@ -1,7 +1,6 @@
 package org.ackmark.bench.systems;
 
 import java.util.Optional;
-import org.ackmark.bench.machine.BlockDevice;
 import org.ackmark.bench.machine.DiskIdentity;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.profile.WatchedFiles;
@@ -21,12 +20,9 @@ final class Likeness {
   private Likeness() {}
 
   static boolean isWatchedDisk(WatchedWorkload workload, MeasuredDirectory directory) {
-    return directory
-        .device()
-        .map(BlockDevice::name)
-        .flatMap(DiskIdentity::of)
-        .filter(disk -> disk.equals(workload.watchedDisk()))
-        .isPresent();
+    return directory.devices().stream()
+        .flatMap(it -> DiskIdentity.of(it.name()).stream())
+        .anyMatch(disk -> disk.equals(workload.watchedDisk()));
   }
 
   /**

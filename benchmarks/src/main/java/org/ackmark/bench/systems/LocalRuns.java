@@ -21,7 +21,8 @@ import org.ackmark.results.files.StoredRun;
  */
 record LocalRuns(Path runs, Environment here) {
   /** Facts that may change by an update without affecting the disk. */
-  private static final List<String> CHANGING = List.of("jdk.", "kernel.", "networkInterfaces");
+  private static final List<String> CHANGING =
+      List.of("allowedCpus", "jdk.", "kernel.", "networkInterfaces");
 
   /**
    * Creates a search in the directory {@code runs} for runs on the disk below {@code directory}.

@@ -245,6 +245,7 @@ class HistoryCommandTest {
         List.of(),
         List.of(),
         Parameters.none(),
+        null,
         null);
   }
 

@@ -102,6 +102,7 @@ public final class RecordedRun {
         List.of(),
         List.of(),
         null,
+        null,
         null);
   }
 }

@@ -29,7 +29,8 @@ class ProbeTextTest {
   private static final Latency LATENCY = new Latency(166_000L, 736_000L, null, 1_900_000L, "few");
 
   @TempDir Path root;
-  private SyncPath path = new SyncPath("vda", List.of(), Optional.empty(), Optional.empty());
+  private SyncPath path =
+      new SyncPath("vda", List.of(), List.of(), Optional.empty(), Optional.empty());
 
   private MeasuredDirectory directory(String tree) {
     return MeasuredDirectory.of(Path.of("/no/such/data"), CannedTree.load(tree, root));
@@ -152,9 +153,9 @@ class ProbeTextTest {
     Optional<Gap> gap = Optional.of(new Gap("loop0 is in memory", "use a disk"));
     MeasuredDirectory directory = directory("ext4-virtio");
     assertTrue(proof(directory).startsWith("syncs reach the device"));
-    path = new SyncPath("loop0", List.of(), gap, Optional.empty());
+    path = new SyncPath("loop0", List.of(), List.of(), gap, Optional.empty());
     assertTrue(proof(directory).startsWith("NOT TO BE TRUSTED: loop0"));
-    path = new SyncPath("loop0", List.of(), Optional.empty(), gap);
+    path = new SyncPath("loop0", List.of(), List.of(), Optional.empty(), gap);
     assertTrue(proof(directory).startsWith("no proof"));
   }
 

@@ -39,7 +39,7 @@ class MeasuredDirectoryTest {
   void shouldFindTheChainOfDevices(String tree, String path, String fileSystem, String chain) {
     MeasuredDirectory directory = directory(tree, path);
     assertEquals(fileSystem, directory.fileSystem());
-    assertEquals(chain, directory.device().map(BlockDevice::describe).orElse("unknown"));
+    assertEquals(chain, directory.describeDevices().orElse("unknown"));
   }
 
   @Test
@@ -99,7 +99,7 @@ class MeasuredDirectoryTest {
   @Test
   void shouldCountInTheKernelsUnits() {
     DeviceCounters counters =
-        directory("ext4-virtio", "/no/such").device().orElseThrow().counters().orElseThrow();
+        directory("ext4-virtio", "/no/such").devices().getFirst().counters().orElseThrow();
     assertEquals(
         new DeviceCounters(32_996, 2_665, 445_408L * 512, 8_996, Optional.of(121L)), counters);
     assertEquals(new DeviceCounters(0, 0, 0, 0, Optional.of(0L)), counters.since(counters));
@@ -135,7 +135,7 @@ class MeasuredDirectoryTest {
             sys/devices/dm-0/slaves/dm-0/
             """,
             root);
-    assertTrue(MeasuredDirectory.of(Path.of("/no/such"), files).device().isPresent());
+    assertTrue(MeasuredDirectory.of(Path.of("/no/such"), files).describeDevices().isPresent());
   }
 
   @Test

@@ -17,7 +17,7 @@ class UsageCounterTest {
   @Test
   void shouldNotCountAMirrorTwice() throws IOException {
     MeasuredDirectory mirror = directory("md-raid1");
-    for (BlockDevice device : mirror.device().orElseThrow().chain().toList()) {
+    for (BlockDevice device : mirror.chain().toList()) {
       setSectors(device, 8);
     }
     assertEquals(OptionalLong.of(4096), UsageCounter.of(mirror).deviceBytes());
@@ -26,7 +26,7 @@ class UsageCounterTest {
   @Test
   void shouldAskTheDiskBelowADeviceThatCountsNothing() throws IOException {
     MeasuredDirectory stacked = directory("ext4-dmcrypt");
-    for (BlockDevice device : stacked.device().orElseThrow().chain().toList()) {
+    for (BlockDevice device : stacked.chain().toList()) {
       setSectors(device, device.below().isEmpty() ? 16 : 0);
     }
     assertEquals(OptionalLong.of(8192), UsageCounter.of(stacked).deviceBytes());

@@ -1,6 +1,7 @@
 package org.ackmark.bench.measure;
 
 import static org.ackmark.bench.measure.UsageMeterTest.assignment;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -34,6 +35,13 @@ class ByteLimitTest {
     ByteLimit warmUp = limit(assignment(Variant.SYNC, 0, null), true);
     assertFalse(warmUp.isReached(12 * MIB, () -> 60 * MIB));
     assertTrue(warmUp.isReached(12 * MIB, () -> 64 * MIB));
+  }
+
+  @Test
+  void shouldNotCutTheWindowOfAFastDiskButKeepASmallCap() {
+    assertEquals(0, measured.outlastingAFastDisk().minNs());
+    Assignment standard = assignment(Variant.SYNC, 0, null).withBytes(768 * MIB);
+    assertEquals(200_000_000, limit(standard, false).outlastingAFastDisk().minNs());
   }
 
   @Test

@@ -12,7 +12,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.process.Heap;
+import org.ackmark.bench.machine.Heap;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.scenario.Scenario;

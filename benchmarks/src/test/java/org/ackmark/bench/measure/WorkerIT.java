@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.ackmark.bench.process.Heap;
+import org.ackmark.bench.machine.Heap;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.Metric;

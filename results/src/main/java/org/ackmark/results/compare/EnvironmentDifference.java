@@ -17,7 +17,8 @@ import org.ackmark.results.environment.Fingerprint;
 /**
  * A hardware or software difference that may explain why two benchmark runs gave different results.
  * If a stable property such as the CPU model differs, the runs also have different machine
- * fingerprints (hashes that identify the machine). Other properties do not affect the fingerprint.
+ * fingerprints (hashes that identify the machine). Only the links and the allowed CPUs are stable
+ * without being hashed, because older runs lack them.
  *
  * <p>For names, paths and serial numbers, the output states that they differ but does not show the
  * values. The redacted parts of a value are assumed to be the same in both runs. Immutable.
@@ -60,6 +61,12 @@ public record EnvironmentDifference(String fact, String base, String candidate, 
   private static List<EnvironmentDifference> ofMachine(Environment base, Environment candidate) {
     List<EnvironmentDifference> all = new ArrayList<>();
     add(all, Fingerprint.facts(base), Fingerprint.facts(candidate), true);
+    if (base.link() != null && candidate.link() != null) {
+      add(all, base.link().unlike(candidate.link()), candidate.link().unlike(base.link()), true);
+    }
+    if (Stream.of(base, candidate).allMatch(EnvironmentDifference::knowsAllowedCpus)) {
+      add(all, pinned(base), pinned(candidate), true);
+    }
     add(all, MinorFacts.exact(base), MinorFacts.exact(candidate), false);
     SortedMap<String, String> names = MinorFacts.names(candidate);
     MinorFacts.names(base)
@@ -77,6 +84,14 @@ public record EnvironmentDifference(String fact, String base, String candidate, 
           }
         });
     return List.copyOf(all);
+  }
+
+  private static boolean knowsAllowedCpus(Environment environment) {
+    return environment.facts().value(Environment.ALLOWED_THREADS).isPresent();
+  }
+
+  private static Map<String, String> pinned(Environment environment) {
+    return Map.of("allowedCpus", environment.pinnedThreads().map(String::valueOf).orElse("all"));
   }
 
   public String sentence() {

@@ -32,6 +32,7 @@ final class MinorFacts {
     put(facts, "jdk.assertionsEnabled", environment.jdk().assertionsEnabled());
     put(facts, "networkInterfaces.links", links(environment.networkInterfaces()));
     environment.facts().values().forEach((name, value) -> put(facts, "facts." + name, value));
+    facts.remove("facts." + Environment.ALLOWED_THREADS); // a stable fact
     return facts;
   }
 

@@ -15,6 +15,7 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.environment.Environment;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.RankSum;
@@ -113,11 +114,18 @@ public final class SessionComparison {
     List<String> reasons = new ArrayList<>(methodAndProfile(both));
     reasons.addAll(sessions());
     reasons.addAll(unmeasured());
+    Environment before = base.getLast().environment();
+    Environment after = candidate.getLast().environment();
+    List<String> changed = // another fingerprint is among the reasons
+        SetupChange.sentence("the base", before, after)
+            .filter(_ -> before.fingerprint().equals(after.fingerprint()))
+            .stream()
+            .toList();
     if (!reasons.isEmpty()) {
-      return withoutVerdict(Design.TWO_RUNS, List.of(), String.join("; ", reasons), List.of());
+      return withoutVerdict(Design.TWO_RUNS, List.of(), String.join("; ", reasons), changed);
     }
     List<LogEffect> primaries = contrast.effects(true, this::bySession);
-    return withVerdict(new Family(Design.SESSIONS).judged(primaries), this::bySession, List.of());
+    return withVerdict(new Family(Design.SESSIONS).judged(primaries), this::bySession, changed);
   }
 
   /** Returns what rules out a verdict even where machine and profile may differ; else null. */

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Parameters;
@@ -27,6 +28,7 @@ import org.ackmark.results.Parameters;
  * @param facts all other facts that were read; never part of the fingerprint
  * @param followers the hosts of the other replicas, by the names of their nodes; absent if all
  *     replicas ran on this machine. Since 1.4
+ * @param link the link from the leader to this machine; absent unless it is a follower. Since 1.10
  */
 @RecordBuilder
 public record Environment(
@@ -41,8 +43,11 @@ public record Environment(
     List<Target> targets,
     List<NetworkInterface> networkInterfaces,
     Parameters facts,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Environment> followers)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Environment> followers,
+    HostLink link)
     implements EnvironmentBuilder.With {
+  /** The fact that counts the CPUs which the run may use, as {@code taskset} or a cpuset says. */
+  public static final String ALLOWED_THREADS = "allowedThreads";
 
   public Environment {
     Checks.present("takenAt", takenAt);
@@ -62,6 +67,14 @@ public record Environment(
             ? Fingerprint.of(
                 Fingerprint.facts(cpu, kernel, jdk, cgroup, targets, networkInterfaces), followers)
             : fingerprint;
+  }
+
+  /** Returns on how many CPUs the run was allowed, if it is known to be fewer than all. */
+  public Optional<Long> pinnedThreads() {
+    return facts
+        .value(ALLOWED_THREADS)
+        .flatMap(it -> it instanceof Long count ? Optional.of(count) : Optional.empty())
+        .filter(count -> count < cpu.threads());
   }
 
   /** Returns this machine with these followers, and a fingerprint that covers them all. */

@@ -17,7 +17,10 @@ public final class MachineLines {
   /** Returns the lines, in a fixed order. */
   public static Map<String, String> of(Environment environment) {
     Map<String, String> lines = new LinkedHashMap<>();
-    lines.put("cpu", cpu(environment.cpu()));
+    lines.put(
+        "cpu",
+        cpu(environment.cpu())
+            + environment.pinnedThreads().map(it -> ", " + it + " allowed").orElse(""));
     lines.put("kernel", environment.kernel().name() + " " + environment.kernel().release());
     lines.put("virtualization", environment.kernel().virtualization());
     lines.put("jdk", environment.jdk().vendor() + " " + environment.jdk().version());

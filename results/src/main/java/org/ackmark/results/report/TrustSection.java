@@ -7,6 +7,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.environment.Cpu;
 import org.ackmark.results.environment.Device;
 import org.ackmark.results.environment.Environment;
+import org.ackmark.results.environment.HostLink;
 import org.ackmark.results.environment.Kernel;
 import org.ackmark.results.environment.Target;
 import org.ackmark.results.report.svg.Element;
@@ -65,6 +66,7 @@ final class TrustSection {
         "Processor",
         cpu.model(),
         cpu.threads() + " threads",
+        environment.pinnedThreads().map(it -> it + " allowed").orElse(null),
         cpu.architecture(),
         cpu.governor());
     fact(facts, "Kernel", kernel.name() + " " + kernel.release(), kernel.virtualization());
@@ -76,6 +78,15 @@ final class TrustSection {
     }
     fact(facts, "Memory", Quantities.size(environment.memory().totalBytes()));
     fact(facts, "Java", environment.jdk().version(), environment.jdk().vendor());
+    environment
+        .followers()
+        .forEach((node, host) -> {
+          HostLink link = host.link();
+          if (link != null) {
+            String roundTrip = "round trip " + Quantities.time(link.roundTripNs());
+            fact(facts, "Link to " + node, link.ends(), roundTrip, link.bandwidth());
+          }
+        });
     return facts;
   }
 

@@ -103,6 +103,7 @@ final class Night {
         List.of(new Target("/data", "ext4", null, null, List.of(device))),
         null,
         null,
+        null,
         null);
   }
 }

@@ -50,6 +50,7 @@ class EnvironmentDifferenceTest {
             List.of(target(DISK, 490_000_000_000L)),
             BASE.networkInterfaces(),
             BASE.facts(),
+            null,
             null);
     assertEquals(List.of(), EnvironmentDifference.between(BASE, later));
   }
@@ -102,6 +103,7 @@ class EnvironmentDifferenceTest {
             List.of(target(disk(DISK.model(), DISK.serial(), "mq-deadline"), 5L)),
             BASE.networkInterfaces(),
             Parameters.of(Map.of("dirtyRatioPercent", 10)),
+            null,
             null);
     List<EnvironmentDifference> all = EnvironmentDifference.between(BASE, other);
     assertEquals(
@@ -137,6 +139,7 @@ class EnvironmentDifferenceTest {
             List.of(),
             BASE.networkInterfaces(),
             null,
+            null,
             null);
     List<EnvironmentDifference> all = EnvironmentDifference.between(BASE, bare);
     assertTrue(
@@ -165,6 +168,7 @@ class EnvironmentDifferenceTest {
             List.of(target(disk(DISK.model(), "S64FNE0R999999", DISK.scheduler()), null)),
             BASE.networkInterfaces(),
             BASE.facts(),
+            null,
             null);
     Environment base = with(arguments("-Xmx1g", "-Dkeys=/home/alice/keys"));
     assertNotEquals(List.of(), facts(EnvironmentDifference.between(base, renamed)));
@@ -219,6 +223,7 @@ class EnvironmentDifferenceTest {
         targets,
         BASE.networkInterfaces(),
         BASE.facts(),
+        null,
         null);
   }
 

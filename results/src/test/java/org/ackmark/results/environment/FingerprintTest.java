@@ -58,6 +58,7 @@ class FingerprintTest {
                     1500,
                     new NetworkLink("up", "full", 4, 4, 7L, 9L))),
             Parameters.of(Map.of("dirtyRatioPercent", 10)),
+            null,
             null);
     assertEquals(BASE.fingerprint(), later.fingerprint());
   }
@@ -141,6 +142,7 @@ class FingerprintTest {
         e.targets(),
         e.networkInterfaces(),
         e.facts(),
+        null,
         null);
   }
 
@@ -157,6 +159,7 @@ class FingerprintTest {
         List.of(target),
         e.networkInterfaces(),
         e.facts(),
+        null,
         null);
   }
 }

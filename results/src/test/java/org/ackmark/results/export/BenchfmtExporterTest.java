@@ -174,6 +174,7 @@ class BenchfmtExporterTest {
         List.of(),
         List.of(),
         null,
+        null,
         null);
   }
 

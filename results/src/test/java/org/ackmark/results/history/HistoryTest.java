@@ -340,6 +340,7 @@ class HistoryTest {
         one.targets(),
         one.networkInterfaces(),
         one.facts(),
+        null,
         null);
   }
 

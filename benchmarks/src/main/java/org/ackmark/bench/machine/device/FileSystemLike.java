@@ -69,8 +69,9 @@ public record FileSystemLike(
     if (!mount.unknown().isEmpty()) {
       differences.add("mount options " + String.join(",", mount.unknown()));
     }
-    directory.device().ifPresent(d -> differences.addAll(stacked(d)));
-    directory.device().flatMap(FileSystemLike::fua).ifPresent(differences::add);
+    Optional<BlockDevice> device = directory.devices().stream().findFirst();
+    device.ifPresent(d -> differences.addAll(stacked(d)));
+    device.flatMap(FileSystemLike::fua).ifPresent(differences::add);
     return new FileSystemLike(
         type, makeOptions(type, directory, differences), mount.copied(), differences);
   }
@@ -96,7 +97,11 @@ public record FileSystemLike(
   }
 
   private static String node(MeasuredDirectory directory) throws IOException {
-    return "/dev/" + directory.device().orElseThrow(() -> new IOException("no device")).name();
+    return "/dev/"
+        + directory.devices().stream()
+            .findFirst()
+            .orElseThrow(() -> new IOException("no device"))
+            .name();
   }
 
   private static String point(MeasuredDirectory directory) {

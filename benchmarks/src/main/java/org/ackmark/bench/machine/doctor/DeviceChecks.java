@@ -11,7 +11,7 @@ import org.ackmark.bench.machine.BlockDevice;
 
 /**
  * The {@code ackmark doctor} checks for block devices: loop devices, flush counters, write cache,
- * I/O scheduler and I/O limits.
+ * I/O scheduler, I/O limits and the state of a RAID.
  */
 final class DeviceChecks {
   private static final String WRITE_CACHE = "write cache of the device";
@@ -26,13 +26,16 @@ final class DeviceChecks {
         "D12", DeviceChecks::flushCounter,
         "D13", DeviceChecks::writeCache,
         "D18", DeviceChecks::scheduler,
-        "D22", DeviceChecks::throttled);
+        "D22", DeviceChecks::throttled,
+        "D41", DeviceChecks::array);
   }
 
   private static Symptom loop(ExaminedMachine s) {
-    String evidence = s.directory().device().map(BlockDevice::describe).orElse("device unknown");
-    Stream<BlockDevice> chain = s.directory().device().stream().flatMap(BlockDevice::chain);
-    return chain.anyMatch(d -> d.kind().equals("loop"))
+    if (s.disks().isEmpty()) {
+      return Symptom.unknown("loop devices");
+    }
+    String evidence = s.directory().describeDevices().orElseThrow();
+    return s.directory().chain().anyMatch(d -> d.kind().equals("loop"))
         ? Symptom.warning(
             "the file system is on a loop device",
             evidence,
@@ -42,8 +45,8 @@ final class DeviceChecks {
 
   private static Symptom known(ExaminedMachine s) {
     return s.directory()
-        .device()
-        .map(d -> Symptom.fine("block device identified", d.describe()))
+        .describeDevices()
+        .map(devices -> Symptom.fine("block device identified", devices))
         .orElseGet(() ->
             Symptom.warning(
                 "could not identify the directory's block device",
@@ -53,6 +56,9 @@ final class DeviceChecks {
 
   private static Symptom flushCounter(ExaminedMachine s) {
     List<BlockDevice> counting = s.directory().countingFlushes();
+    if (counting.isEmpty()) { // D11 warns of that
+      return Symptom.unknown("counter of device flushes");
+    }
     return s.directory().flushes().isPresent()
         ? Symptom.fine(
             "the kernel counts device flushes",
@@ -65,8 +71,10 @@ final class DeviceChecks {
   }
 
   private static Symptom writeCache(ExaminedMachine s) {
-    if (s.disks().isEmpty()
-        || s.disks().stream().anyMatch(d -> d.recorded().writeCache() == null)) {
+    if (s.disks().isEmpty()) {
+      return Symptom.unknown(WRITE_CACHE);
+    }
+    if (s.disks().stream().anyMatch(d -> d.recorded().writeCache() == null)) {
       return Symptom.warning(
           WRITE_CACHE + ": unknown",
           "no queue/write_cache",
@@ -77,14 +85,13 @@ final class DeviceChecks {
         s.disks().stream()
             .map(d -> d.name() + " reports " + d.recorded().writeCache())
             .collect(Collectors.joining(", "));
-    List<BlockDevice> through =
-        s.disks().stream().filter(d -> d.recorded().writeCache().equals("write through")).toList();
+    List<BlockDevice> through = s.disks().stream().filter(BlockDevice::isWriteThrough).toList();
     if (through.isEmpty()) {
       return Symptom.fine(WRITE_CACHE, evidence);
     }
-    return through.stream().allMatch(d -> d.kind().equals("nvme"))
+    return through.stream().allMatch(BlockDevice::needsNoFlush)
         ? Symptom.note(
-            "the device reports that it has no volatile cache",
+            "the driver reports that the device has no volatile cache, or a protected one",
             evidence,
             "expect a flush count of zero")
         : Symptom.warning(
@@ -95,6 +102,9 @@ final class DeviceChecks {
   }
 
   private static Symptom scheduler(ExaminedMachine s) {
+    if (s.disks().isEmpty()) {
+      return Symptom.unknown("I/O scheduler");
+    }
     String evidence =
         s.disks().stream()
             .map(d -> d.name() + " uses " + scheduler(d).orElse("an unknown scheduler"))
@@ -104,11 +114,30 @@ final class DeviceChecks {
             "the I/O scheduler delays writes to share the disk fairly",
             evidence,
             "write 'none' or 'mq-deadline' to /sys/block/DEVICE/queue/scheduler")
-        : Symptom.fine("I/O scheduler", evidence.isEmpty() ? "device unknown" : evidence);
+        : Symptom.fine("I/O scheduler", evidence);
   }
 
   private static Optional<String> scheduler(BlockDevice disk) {
     return Optional.ofNullable(disk.recorded().scheduler());
+  }
+
+  private static Symptom array(ExaminedMachine s) {
+    String states =
+        Stream.concat(
+                s.directory()
+                    .chain()
+                    .flatMap(it -> it.repair().map(state -> it.name() + " is " + state).stream()),
+                Stream.of("mount option degraded is set").filter(_ -> s.mountedWith("degraded")))
+            .collect(Collectors.joining(", "));
+    if (!states.isEmpty()) {
+      return Symptom.warning(
+          "a RAID is degraded or busy with itself, which changes its speed",
+          states,
+          "replace a failed member, and wait until /proc/mdstat or btrfs shows no more work");
+    }
+    return s.directory().chain().anyMatch(it -> it.kind().equals("md"))
+        ? Symptom.fine("the RAID is complete and idle", "md/degraded and md/sync_action")
+        : Symptom.unknown("state of a RAID");
   }
 
   /** Reports limits for any device, because in a stack of devices a limit may name any of them. */

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.ackmark.bench.machine.AvailableMemory;
 import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.IdleWatch;
@@ -82,7 +83,14 @@ public final class Doctor {
     Environment machine = EnvironmentReader.read(files, List.of(), Instant.now());
     return diagnose(
         new ExaminedMachine(
-            machine, directory, SyncPath.of(there, files), unusable, otherRuns, trials, options));
+            machine,
+            directory,
+            SyncPath.of(there, files),
+            unusable,
+            otherRuns,
+            trials,
+            options,
+            AvailableMemory.bytes(files)));
   }
 
   /**

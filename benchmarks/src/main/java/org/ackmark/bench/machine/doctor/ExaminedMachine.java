@@ -13,6 +13,7 @@ import org.ackmark.results.environment.Environment;
  * results.
  *
  * @param unusable the reason why the directory can't be used; empty if it is usable
+ * @param availableBytes the memory that is left; {@link Long#MAX_VALUE} if unknown
  */
 record ExaminedMachine(
     Environment machine,
@@ -21,7 +22,8 @@ record ExaminedMachine(
     Optional<DirectoryException> unusable,
     List<String> otherRuns,
     DirectoryTrials trials,
-    DoctorOptions options) {
+    DoctorOptions options,
+    long availableBytes) {
   /** Returns a fact about the machine; empty if the kernel does not reveal it. */
   Optional<Long> number(String fact) {
     return machine.facts().value(fact).map(Long.class::cast);

@@ -81,7 +81,8 @@ final class FileSystemChecks {
         ? Symptom.warning(
             "all data goes through the journal",
             "data=journal is set",
-            "mount with data=ordered, unless you want to measure data journalling")
+            "unmount it, and mount it with data=ordered, unless you want to measure data"
+                + " journalling")
         : Symptom.fine("file data is not journalled", "data=journal is not set");
   }
 
@@ -94,7 +95,8 @@ final class FileSystemChecks {
         ? Symptom.warning(
             "syncs do not flush the disk cache: a power loss can lose acknowledged writes",
             "nobarrier or barrier=0 is set",
-            "mount with barrier=1; tune2fs -l shows whether the superblock disables barriers")
+            "mount with the option barrier; for ext4, tune2fs -l shows whether the superblock"
+                + " disables it")
         : Symptom.fine(
             "this mount does not disable write barriers", "neither nobarrier nor barrier=0 is set");
   }
@@ -104,7 +106,7 @@ final class FileSystemChecks {
         ? Symptom.warning(
             "deleting a file sends discard requests to the device",
             "mount option discard is set",
-            "mount with nodiscard and run fstrim between runs")
+            "unmount it, mount it with nodiscard, and run fstrim between runs")
         : Symptom.fine(
             "deleting a file sends no discard requests", "mount option discard is not set");
   }

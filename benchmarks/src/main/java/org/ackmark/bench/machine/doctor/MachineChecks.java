@@ -17,7 +17,7 @@ import org.ackmark.results.Quantities;
  */
 final class MachineChecks {
   private static final double STEAL_PERCENT = 1;
-  private static final long USUAL_DIRTY_RATIO_PERCENT = 20; // the kernel's default
+  private static final long MIN_MEMORY_BYTES = 192L << 20; // a follower's heap
   private static final Set<String> SLOW_CLOCKS =
       Set.of("hpet", "acpi_pm", "jiffies", "refined-jiffies");
 
@@ -28,7 +28,7 @@ final class MachineChecks {
 
   static Map<String, Function<ExaminedMachine, Symptom>> all() {
     return Map.ofEntries(
-        Map.entry("D21", MachineChecks::dirtyRatio),
+        Map.entry("D42", MachineChecks::memory),
         Map.entry("D23", MachineChecks::processorLimit),
         Map.entry("D24", MachineChecks::governor),
         Map.entry("D25", MachineChecks::turbo),
@@ -41,21 +41,16 @@ final class MachineChecks {
         Map.entry("D39", MachineChecks::stalls));
   }
 
-  private static Symptom dirtyRatio(ExaminedMachine s) {
-    if (s.number("dirtyRatioPercent").isEmpty()) {
-      return Symptom.unknown("write-back of dirty pages");
+  private static Symptom memory(ExaminedMachine s) {
+    long bytes = s.availableBytes();
+    if (bytes == Long.MAX_VALUE) {
+      return Symptom.unknown("available memory");
     }
-    long percent = s.number("dirtyRatioPercent").get();
-    String evidence =
-        percent == 0
-            ? "vm.dirty_bytes=" + s.number("dirtyBytes").orElse(0L)
-            : "vm.dirty_ratio=" + percent;
-    return percent <= USUAL_DIRTY_RATIO_PERCENT
-        ? Symptom.fine("write-back of dirty pages", evidence)
-        : Symptom.warning(
-            "the dirty page limit is high: logs that do not sync look faster at first, then stall",
-            evidence,
-            "sysctl vm.dirty_ratio=20");
+    String evidence = Quantities.size(bytes) + " available";
+    return bytes < MIN_MEMORY_BYTES
+        ? Symptom.refusal(
+            "memory is so short that the kernel may kill a process", evidence, "free some memory")
+        : Symptom.fine("available memory", evidence);
   }
 
   private static Symptom processorLimit(ExaminedMachine s) {

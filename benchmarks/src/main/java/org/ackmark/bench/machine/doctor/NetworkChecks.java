@@ -10,9 +10,8 @@ import java.util.stream.Stream;
 import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.results.environment.NetworkInterface;
 
-/** Checks the network interfaces and TCP settings that affect replication benchmarks. */
+/** Notes what may affect replicas. Only a run knows its links, so it warns of those itself. */
 final class NetworkChecks {
-  private static final int MIN_MBPS = 1_000;
   private static final int USUAL_MTU_BYTES = 1_500;
   private static final int LOOPBACK_MTU_BYTES = 1 << 16;
   private static final String LINKS = "network interfaces";
@@ -22,7 +21,6 @@ final class NetworkChecks {
   static Map<String, Function<ExaminedMachine, Symptom>> all() {
     return Map.of(
         "D33", NetworkChecks::up,
-        "D34", NetworkChecks::fast,
         "D35", NetworkChecks::errors,
         "D36", NetworkChecks::packets,
         "D37", NetworkChecks::tcp);
@@ -51,7 +49,7 @@ final class NetworkChecks {
       return Symptom.fine(LINKS, "no physical interface, so replicas must run on this machine");
     }
     return all.stream().allMatch(NetworkChecks::isDown)
-        ? Symptom.warning(
+        ? Symptom.note(
             "no network interface is up: other hosts can't be reached",
             names(all) + " down",
             "connect a network interface, unless all replicas are on this machine")
@@ -78,34 +76,13 @@ final class NetworkChecks {
     return Optional.ofNullable(value).map(Object::toString).orElse("?");
   }
 
-  private static Symptom fast(ExaminedMachine s) {
-    List<NetworkInterface> half =
-        notDown(s).filter(each -> "half".equals(each.link().duplex())).toList();
-    if (!half.isEmpty()) {
-      return Symptom.warning(
-          "a link is half duplex: requests and replies collide",
-          names(half),
-          "enable auto-negotiation at both ends, or set both to full duplex");
-    }
-    List<NetworkInterface> slow =
-        notDown(s).filter(each -> each.speedMbps() != null && each.speedMbps() < MIN_MBPS).toList();
-    return slow.isEmpty()
-        ? Symptom.fine("link speed", "no link reports less than " + MIN_MBPS + " Mbit/s")
-        : Symptom.warning(
-            "a link is slower than 1 Gbit/s: the network may be the bottleneck instead of the disk",
-            slow.stream()
-                .map(each -> each.name() + " " + each.speedMbps() + " Mbit/s")
-                .collect(Collectors.joining(", ")),
-            "check the cable and the switch, unless the link is meant to be slow");
-  }
-
   private static Symptom errors(ExaminedMachine s) {
     long errors = s.trials().watch().map(IdleWatch::networkErrors).orElse(0L);
     return errors > 0
-        ? Symptom.warning(
+        ? Symptom.note(
             "network packets are being corrupted, which causes retransmissions",
             errors + " errors during the check",
-            "check the cable, the port and the driver")
+            "if replicas use that link, check the cable, the port and the driver")
         : Symptom.fine("no network errors during the check", "statistics/*_errors");
   }
 

@@ -37,7 +37,9 @@ final class SyncChecks {
           "check for a storage layer that acknowledges syncs without writing the data");
     }
     boolean rotates =
-        s.disks().stream().anyMatch(d -> Boolean.TRUE.equals(d.recorded().rotational()));
+        s.disks().stream()
+            .filter(d -> !d.needsNoFlush()) // as a controller with a protected cache
+            .anyMatch(d -> Boolean.TRUE.equals(d.recorded().rotational()));
     return rotates && medianNs < FASTEST_ROTATION_NS
         ? Symptom.warning(
                 "sync latency is too low for a spinning disk",
@@ -50,8 +52,16 @@ final class SyncChecks {
 
   private static Symptom quiet(ExaminedMachine s) {
     Optional<Double> busy = s.trials().watch().flatMap(IdleWatch::busyPercent);
-    if (busy.isEmpty()) {
+    if (s.trials().watch().isEmpty()) {
       return Symptom.unknown("background disk activity");
+    }
+    if (busy.isEmpty()) {
+      return Symptom.note(
+          "background disk activity: unknown",
+          s.disks().isEmpty() ? "the disk is hidden" : "no I/O statistics for " + s.diskNames(),
+          s.disks().isEmpty()
+              ? "make sure that nothing else uses it"
+              : "write 1 to /sys/block/DEVICE/queue/iostats");
     }
     String evidence =
         String.format(

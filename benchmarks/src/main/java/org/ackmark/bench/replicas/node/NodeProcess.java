@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import org.ackmark.bench.process.Heap;
+import org.ackmark.bench.machine.Heap;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.quorum.net.NodeId;
 

@@ -14,8 +14,8 @@ class FileSystemLikeTest {
 
   private Optional<String> fua(String machine, String directory) {
     return FileSystemLike.fua(
-        MeasuredDirectory.of(Path.of(directory), CannedTree.load(machine, root))
-            .device()
+        MeasuredDirectory.of(Path.of(directory), CannedTree.load(machine, root)).devices().stream()
+            .findFirst()
             .orElseThrow());
   }
 

@@ -14,6 +14,7 @@ import org.ackmark.bench.machine.CannedTree;
 import org.ackmark.bench.machine.DirectoryException.Reason;
 import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
 import org.junit.jupiter.api.Test;
@@ -44,10 +45,10 @@ class ChecksTest {
   @ParameterizedTest
   @CsvSource({
     "ext4-virtio, /no/such, D08 D15 D17",
-    "xfs-nvme, /mnt/fast disk, D14 D21 D22 D23 D24 D28 D29",
+    "xfs-nvme, /mnt/fast disk, D13 D14 D22 D23 D24 D28 D29",
     "ext4-dmcrypt, /no/such, D09 D12 D13 D15 D18",
     "md-raid1, /no/such, D13",
-    "overlay, /no/such, D05 D11 D12 D13 D22 D23",
+    "overlay, /no/such, D05 D11 D22 D23",
     "loop, /mnt/image, D07",
     "btrfs-mapper, /no/such, D12 D13",
     "ext4-defaults, /no/such, D09 D10 D14",
@@ -135,6 +136,71 @@ class ChecksTest {
     assertTrue(finding(diagnosis, "D13").fix().contains("expect a flush count of zero"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"write through, false", "write back, true"})
+  void shouldNotWarnOfAProtectedCache(String ofController, boolean warns) throws IOException {
+    KernelFiles files = CannedTree.load("ext4-virtio", root);
+    Path disk = root.resolve("sys/class/block/vda");
+    Files.writeString(disk.resolve("queue/write_cache"), "write through");
+    Path driver = Files.createDirectories(disk.resolve("device/scsi_disk/0:3:111:0"));
+    Files.writeString(driver.resolve("cache_type"), ofController);
+    Diagnosis diagnosis =
+        Doctor.diagnose(Subjects.of(files, "/no/such", Subjects.GOOD, Subjects.OPTIONS));
+    assertEquals(warns ? "D08 D13 D14 D15 D17" : "D08 D17", ids(diagnosis, Severity.WARNING));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, idle, OK, md/degraded and md/sync_action",
+    "1, idle, WARNING, md0 is degraded",
+    "0, resync, WARNING, md0 is running a resync",
+    "1, recover, WARNING, md0 is degraded and rebuilding"
+  })
+  void shouldNotPassAnArrayUnderRepair(
+      String degraded, String action, Severity severity, String evidence) throws IOException {
+    KernelFiles files = CannedTree.load("md-raid1", root);
+    Files.writeString(root.resolve("sys/devices/virtual/block/md0/md/degraded"), degraded);
+    Files.writeString(root.resolve("sys/devices/virtual/block/md0/md/sync_action"), action);
+    Finding finding =
+        finding(
+            Doctor.diagnose(Subjects.of(files, "/no/such", Subjects.GOOD, Subjects.OPTIONS)),
+            "D41");
+    assertEquals(severity, finding.severity());
+    assertEquals(evidence, finding.evidence());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, no other process uses the disk", "0, background disk activity: unknown"})
+  void shouldNotCallADiskIdleThatCountsNothing(String ioStats, String title) throws IOException {
+    KernelFiles files = CannedTree.load("ext4-virtio", root);
+    Files.writeString(root.resolve("sys/class/block/vda/queue/iostats"), ioStats);
+    IdleWatch watch =
+        IdleWatch.run(MeasuredDirectory.of(Path.of("/no/such"), files).disks(), files, 1);
+    DirectoryTrials trials =
+        new DirectoryTrials(
+            Optional.of(watch),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            Optional.empty());
+    assertEquals(
+        title,
+        finding(Doctor.diagnose(Subjects.of(files, "/no/such", trials, Subjects.OPTIONS)), "D16")
+            .title());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100000, D42", "4000000, ''"})
+  void shouldRefuseAHostWithoutMemory(long kib, String refused) throws IOException {
+    KernelFiles files = CannedTree.load("ext4-virtio", root);
+    Files.writeString(
+        root.resolve("proc/meminfo"), "MemTotal: 1073741824 kB\nMemAvailable: " + kib + " kB\n");
+    Diagnosis diagnosis =
+        Doctor.diagnose(Subjects.of(files, "/no/such", Subjects.GOOD, Subjects.OPTIONS));
+    assertEquals(refused, ids(diagnosis, Severity.REFUSAL));
+  }
+
   @Test
   void shouldPrintAContradictionAboutRotation() {
     Diagnosis diagnosis =
@@ -215,7 +281,7 @@ class ChecksTest {
     Diagnosis diagnosis = Doctor.diagnose(subject);
     assertEquals(CHECKS, diagnosis.findings().size());
     assertEquals(CHECKS, diagnosis.findings().stream().map(Finding::id).distinct().count());
-    assertEquals("D11 D12 D13 D40", ids(diagnosis, Severity.WARNING));
+    assertEquals("D11 D40", ids(diagnosis, Severity.WARNING));
   }
 
   @Test

@@ -52,23 +52,19 @@ class NetworkChecksTest {
 
   @ParameterizedTest
   @CsvSource({
-    "up,   full, 10000, 9000, '', ''",
-    "up,   full,    -1, 1500, '', ''",
-    "down, full, 10000, 1500, D33, ''",
-    "up,   half,  1000, 1500, D34, ''",
-    "up,   full,   100, 1500, D34, ''",
-    "up,   full, 10000, 1400, '', D36",
+    "up,   full, 10000, 9000, ''",
+    "up,   full,    -1, 1500, ''",
+    "down, full, 10000, 1500, D33",
+    "up,   half,   425, 1500, ''",
+    "up,   full, 10000, 1400, D36",
   })
-  void shouldReportAFaultyLink(
-      String state, String duplex, int mbps, int mtuBytes, String warned, String noted)
-      throws IOException {
+  void shouldNotWarnOfALinkThatARunMayNotUse(
+      String state, String duplex, int mbps, int mtuBytes, String noted) throws IOException {
     Diagnosis diagnosis = diagnosis(link("eth0", state, duplex, mbps, mtuBytes), 0);
-    for (String id : new String[] {"D33", "D34", "D35", "D36", "D37"}) {
+    for (String id : new String[] {"D33", "D35", "D36", "D37"}) {
       Finding finding = finding(diagnosis, id);
-      Severity expected = id.equals(warned) ? Severity.WARNING : Severity.OK;
-      assertEquals(expected, finding.severity(), finding::toString);
-      boolean asks = id.equals(warned) || id.equals(noted);
-      assertEquals(asks, finding.fix() != null, finding::toString);
+      assertEquals(Severity.OK, finding.severity(), finding::toString);
+      assertEquals(id.equals(noted), finding.fix() != null, finding::toString);
     }
   }
 
@@ -76,14 +72,13 @@ class NetworkChecksTest {
   void shouldIgnoreASecondInterfaceWithoutACable() throws IOException {
     String both = link("eth0", "up", "full", 10_000, 1500) + link("eth1", "down", "half", 10, 1500);
     Diagnosis diagnosis = diagnosis(both, 0);
-    assertEquals(Severity.OK, finding(diagnosis, "D33").severity());
-    assertEquals(Severity.OK, finding(diagnosis, "D34").severity());
+    assertEquals(null, finding(diagnosis, "D33").fix());
   }
 
   @Test
-  void shouldWarnOfErrorsThatGrow() throws IOException {
+  void shouldNoteErrorsThatGrow() throws IOException {
     Finding finding = finding(diagnosis(link("eth0", "up", "full", 10_000, 1500), 3), "D35");
-    assertEquals(Severity.WARNING, finding.severity());
+    assertTrue(finding.fix().contains("cable"));
     assertTrue(finding.evidence().startsWith("3 errors"), finding::evidence);
   }
 

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.bench.machine.AvailableMemory;
 import org.ackmark.bench.machine.CannedTree;
 import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.EnvironmentReader;
@@ -19,7 +20,7 @@ final class Subjects {
   static final DoctorOptions OPTIONS = new DoctorOptions(false, false, 1 << 30, 0);
 
   private static final SyncPath DISK =
-      new SyncPath("vda", List.of(), Optional.empty(), Optional.empty());
+      new SyncPath("vda", List.of(), List.of(), Optional.empty(), Optional.empty());
 
   /** A quiet disk that flushes. */
   static final DirectoryTrials GOOD = trials(120_000, 100, 1);
@@ -67,7 +68,8 @@ final class Subjects {
         Optional.empty(),
         List.of(),
         trials,
-        options);
+        options,
+        AvailableMemory.bytes(files));
   }
 
   static ExaminedMachine unusable(ExaminedMachine subject, DirectoryException.Reason reason) {
@@ -79,6 +81,7 @@ final class Subjects {
             new DirectoryException(reason, "the reason", "choose another directory with --dir")),
         List.of("JMH, process 1"),
         subject.trials(),
-        subject.options());
+        subject.options(),
+        subject.availableBytes());
   }
 }
