@@ -78,6 +78,18 @@ public record HostUse(
     return usedCpus == null || cpus == null || cpus <= 0 ? null : 100 * usedCpus / cpus;
   }
 
+  /**
+   * Returns whether this follower lacked a tenth of a window's records at its end, beyond what is
+   * on its way over the link and the disk.
+   */
+  public boolean fellBehind(long ratePerSecond, long windowNs) {
+    double onTheWayNs =
+        2
+            * (Objects.requireNonNullElse(roundTripNs, 0.0)
+                + Objects.requireNonNullElse(syncNs, 0.0));
+    return lagRecords != null && 1e9 * lagRecords / ratePerSecond > windowNs / 10.0 + onTheWayNs;
+  }
+
   /** Says which hosts were missing from any of these measurements; empty if none was. */
   public static Optional<String> lostIn(List<Observation> observations) {
     return problems(medians(observations));

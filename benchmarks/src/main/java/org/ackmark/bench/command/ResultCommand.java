@@ -48,6 +48,7 @@ public abstract class ResultCommand extends AckmarkCommand {
     if (diagnosis.refused()) {
       terminal.err().print(diagnosis.text());
     }
+    options.source().use(experiment.replications()).ifPresent(notes()::println);
     if (!options.source().logins().isEmpty()) {
       notes().println("A dry run does not log in, so the hosts of --ssh were not checked.");
     }

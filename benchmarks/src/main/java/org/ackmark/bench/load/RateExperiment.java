@@ -1,7 +1,9 @@
 package org.ackmark.bench.load;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.session.ProgressLine;
@@ -30,6 +32,11 @@ public abstract class RateExperiment implements Experiment {
   @Override
   public final List<Observation> observations() {
     return observer == null ? List.of() : observer.observations();
+  }
+
+  @Override
+  public final Stream<Replication> replications() {
+    return loads.subjects().stream().flatMap(it -> it.replication().stream());
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.ackmark.bench.load;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.scenario.SizeMix;
 import org.ackmark.bench.session.UsualConditions;
@@ -66,6 +67,20 @@ public record RateTrial(Observation observation, boolean disturbed) {
             + (long) Math.ceil(seconds)
             + " s";
     return Optional.of(new Gap(why, "increase --time"));
+  }
+
+  /**
+   * Names a follower that did not keep up with the rate. The quorum hides it, but it can't stand in
+   * for a machine that fails.
+   */
+  public Optional<String> laggingFollower() {
+    return Stream.ofNullable(observation.hosts())
+        .flatMap(List::stream)
+        .filter(it -> it.fellBehind(ratePerSecond(), observation.durationNs()))
+        .findFirst()
+        .map(it ->
+            "the follower %s fell behind, by %s records"
+                .formatted(it.host(), Quantities.number(Math.round(it.lagRecords()))));
   }
 
   /** Returns a metric of the observation; 0 if it has none of that name. */
@@ -134,6 +149,7 @@ public record RateTrial(Observation observation, boolean disturbed) {
     String judged = slo == null ? "p99 " + Quantities.time(response().p99Ns()) : terms(slo);
     String mark = status == Status.MISSED ? "  missed its rate" : "";
     String condition = disturbed ? "  (disturbed)" : "";
+    String lag = laggingFollower().map(it -> ", but " + it).orElse("");
     String verdict =
         slo == null
             ? ""
@@ -148,7 +164,7 @@ public record RateTrial(Observation observation, boolean disturbed) {
                               ? Terms.INCONCLUSIVE + " (shared machine)"
                               : Terms.FAILED;
                     });
-    return judged + mark + condition + verdict;
+    return judged + mark + condition + verdict + lag;
   }
 
   private String terms(Slo slo) {

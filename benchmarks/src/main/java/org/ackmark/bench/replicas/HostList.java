@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.ackmark.bench.machine.LocalEnd;
+import org.ackmark.bench.process.Build;
 import org.ackmark.bench.replicas.node.ControlMessage;
 import org.ackmark.bench.replicas.node.Names;
 import org.ackmark.bench.replicas.node.NodeException;
@@ -39,8 +41,13 @@ final class HostList implements AutoCloseable {
    *
    * @param clockAheadNs by how much its clock is ahead of this machine's, accurate to half of the
    *     round trip
+   * @param networkInterface its interface towards this machine; empty if unknown
    */
-  record Described(NodeId node, ControlMessage.Description description, long clockAheadNs) {}
+  record Described(
+      NodeId node,
+      ControlMessage.Description description,
+      long clockAheadNs,
+      String networkInterface) {}
 
   /** Starts the nodes that have to be started by ssh. */
   static HostList start(Hosts hosts, Ssh ssh) throws IOException, InterruptedException {
@@ -73,7 +80,7 @@ final class HostList implements AutoCloseable {
     List<Described> described = new ArrayList<>();
     try (RemoteNodes nodes = connect(hosts, hosts.hosts())) {
       for (NodeId node : nodes.elsewhere()) {
-        described.add(described(nodes, node));
+        described.add(described(nodes, node, hosts.hosts().get(node.number() - 1)));
       }
     }
     return described;
@@ -122,7 +129,7 @@ final class HostList implements AutoCloseable {
   }
 
   /** The first answer shows that the node works; the second is timed. */
-  private static Described described(RemoteNodes nodes, NodeId node)
+  private static Described described(RemoteNodes nodes, NodeId node, Host host)
       throws IOException, InterruptedException {
     nodes.ask(node, new ControlMessage.Describe());
     long startNs = System.nanoTime();
@@ -136,7 +143,17 @@ final class HostList implements AutoCloseable {
     }
     long hereMicros = TimeUnit.SECONDS.toMicros(now.getEpochSecond()) + now.getNano() / 1_000;
     long aheadNs = (description.wallMicros() - hereMicros) * 1_000 + roundTripNs / 2;
-    return new Described(node, description, aheadNs);
+    Optional<LocalEnd> own = LocalEnd.towards(host.host());
+    // Another build may not know the request, and is refused later.
+    boolean alike = Build.parse(description.version()).matches(Build.own());
+    String back =
+        alike
+                && own.isPresent()
+                && nodes.ask(node, new ControlMessage.FindRoute(own.get().address()))
+                    instanceof ControlMessage.Routed routed
+            ? routed.networkInterface()
+            : "";
+    return new Described(node, description, aheadNs, back);
   }
 
   @Override

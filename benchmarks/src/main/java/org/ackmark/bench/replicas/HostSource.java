@@ -3,12 +3,17 @@ package org.ackmark.bench.replicas;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Login;
+import org.ackmark.bench.replicas.spec.Placement;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.replicas.ssh.SshHosts;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.Wrapping;
 
 /**
@@ -49,12 +54,44 @@ public final class HostSource {
    * @return what ends the nodes, and removes their data
    */
   public Closeable start(PrintStream notes) throws IOException, InterruptedException {
+    return start(notes, Long.MAX_VALUE);
+  }
+
+  /** Like {@link #start(PrintStream)}, for a command that must end within this time. */
+  public Closeable start(PrintStream notes, long timeLimitNs)
+      throws IOException, InterruptedException {
     if (logins.isEmpty()) {
       return () -> {};
     }
-    SshHosts started = SshHosts.start(logins, note -> notes.println(wrapped(note)));
+    SshHosts started = SshHosts.start(logins, note -> notes.println(wrapped(note)), timeLimitNs);
     hosts = started.hosts();
     return started::close;
+  }
+
+  /** Says which hosts each of these quorums uses, and which stay unused; empty without hosts. */
+  public Optional<String> use(Stream<Replication> replications) {
+    List<Integer> sizes =
+        replications
+            .filter(on -> on.placement() == Placement.HOSTS)
+            .map(on -> on.quorum().n())
+            .filter(n -> n > 1)
+            .distinct()
+            .sorted()
+            .toList();
+    if (hosts == null || sizes.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> names = new ArrayList<>(List.of("this machine"));
+    hosts
+        .hosts()
+        .forEach(
+            it -> names.add(logins.isEmpty() ? it.host() : logins.get(it.id() - 1).destination()));
+    List<String> parts = new ArrayList<>();
+    sizes.forEach(n -> parts.add(n + " replicas on " + Phrases.listed("and", names.subList(0, n))));
+    if (sizes.getLast() < names.size()) {
+      parts.add("unused: " + String.join(", ", names.subList(sizes.getLast(), names.size())));
+    }
+    return Optional.of(wrapped("hosts: " + String.join("; ", parts)));
   }
 
   private static String wrapped(String note) {

@@ -1,18 +1,19 @@
 package org.ackmark.bench.replicas;
 
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.ackmark.bench.machine.KernelFiles;
+import org.ackmark.bench.machine.LocalEnd;
+import org.ackmark.bench.machine.TcpSegments;
+import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.bench.replicas.node.ControlMessage;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.spec.Hosts;
@@ -20,6 +21,9 @@ import org.ackmark.bench.replicas.spec.Route;
 import org.ackmark.bench.replicas.spec.Zones;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.environment.Environment;
+import org.ackmark.results.environment.HostLink;
+import org.ackmark.results.environment.NetworkInterface;
 import org.ackmark.results.files.RunDirectory;
 
 /**
@@ -30,9 +34,12 @@ import org.ackmark.results.files.RunDirectory;
  *     hosts
  * @param togetherBytesPerSecond the bandwidth to all of them at once, which this machine's own link
  *     may limit; absent with one host, or if the probe could not fill the links. Since 1.10
+ * @param retransmittedPercent of this machine's TCP segments while the idle links were probed;
+ *     absent if negligible or unknown. Since 1.10
  */
-public record MeasuredRoutes(List<ToHost> routes, Double togetherBytesPerSecond) {
-  static final MeasuredRoutes NONE = new MeasuredRoutes(List.of(), null);
+public record MeasuredRoutes(
+    List<ToHost> routes, Double togetherBytesPerSecond, Double retransmittedPercent) {
+  static final MeasuredRoutes NONE = new MeasuredRoutes(List.of(), null, null);
 
   private static final String FILE = "routes.json";
 
@@ -67,7 +74,10 @@ public record MeasuredRoutes(List<ToHost> routes, Double togetherBytesPerSecond)
       throws IOException, InterruptedException {
     // Links may share a queue, so all round trips are timed before any stream fills it.
     List<NodeId> all = described.stream().map(HostList.Described::node).toList();
+    Optional<TcpSegments> before = TcpSegments.read(KernelFiles.live());
     Map<NodeId, LinkProbe.RoundTrip> idle = probeEach(hosts, all, (_, link) -> link.roundTrip());
+    Optional<Double> lost = // a stream would lose packets on any link that it fills
+        TcpSegments.read(KernelFiles.live()).flatMap(now -> before.flatMap(now::lostPercentSince));
     Map<NodeId, LinkProbe.Bandwidth> streamed =
         probeEach(hosts, idle.keySet(), (node, link) -> link.bandwidth(idle.get(node).medianNs()));
     // Now the JVMs are warmer, but a queue may not be empty yet: the shorter round trip counts.
@@ -85,7 +95,8 @@ public record MeasuredRoutes(List<ToHost> routes, Double togetherBytesPerSecond)
     });
     boolean filled = routes.size() > 1 && routes.stream().noneMatch(ToHost::atLeast);
     long farthestNs = routes.stream().mapToLong(it -> it.route.roundTripNs()).max().orElse(0);
-    return new MeasuredRoutes(routes, filled ? together(hosts, again.keySet(), farthestNs) : null);
+    return new MeasuredRoutes(
+        routes, filled ? together(hosts, again.keySet(), farthestNs) : null, lost.orElse(null));
   }
 
   /** Returns null if a host fails, which the next request reports. */
@@ -103,15 +114,30 @@ public record MeasuredRoutes(List<ToHost> routes, Double togetherBytesPerSecond)
     }
   }
 
-  /** Connecting a datagram socket asks the routing table, and sends nothing. */
   private static String interfaceTo(Hosts.Host host) {
-    try (DatagramSocket socket = new DatagramSocket()) {
-      socket.connect(new InetSocketAddress(host.host(), host.port()));
-      NetworkInterface found = NetworkInterface.getByInetAddress(socket.getLocalAddress());
-      return found == null ? null : found.getName();
-    } catch (SocketException e) {
-      return null; // the name serves only to describe the run
-    }
+    return LocalEnd.towards(host.host()).map(LocalEnd::networkInterface).orElse(null);
+  }
+
+  /** Returns the link to a follower; null if it did not answer. */
+  HostLink link(HostList.Described node, Environment leader, Environment follower) {
+    return routes.stream()
+        .filter(it -> it.node.equals(node.node().name()))
+        .map(it ->
+            new HostLink(
+                named(it.networkInterface, leader),
+                named(node.networkInterface(), follower),
+                it.route.roundTripNs(),
+                it.route.bytesPerSecond(),
+                it.atLeast))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static NetworkInterface named(String name, Environment host) {
+    return host.networkInterfaces().stream()
+        .filter(it -> it.name().equals(name))
+        .findFirst()
+        .orElse(null);
   }
 
   private interface Pass<T> {
@@ -164,18 +190,19 @@ public record MeasuredRoutes(List<ToHost> routes, Double togetherBytesPerSecond)
     return new Zones(zones.ofReplicas(), all, zones.emulated());
   }
 
-  /** Returns a line for each host. */
-  String text() {
+  /** Returns the probe of each link, and its interfaces. */
+  String text(Map<String, Environment> followers) {
     return routes.stream()
         .map(host ->
-            "to %s%s: round trip %s, jitter %s, %s%s/s%n"
+            "to %s%s: round trip %s, jitter %s, %s%s/s%n%s"
                 .formatted(
                     host.node,
                     host.zone == null ? "" : " in " + host.zone,
                     Quantities.time(host.route.roundTripNs()),
                     Quantities.time(host.route.jitterNs()),
                     host.atLeast ? "at least " : "",
-                    Quantities.size(host.route.bytesPerSecond())))
+                    Quantities.size(host.route.bytesPerSecond()),
+                    TerminalWidth.beside("    via ", followers.get(host.node).link().ends())))
         .collect(Collectors.joining());
   }
 }

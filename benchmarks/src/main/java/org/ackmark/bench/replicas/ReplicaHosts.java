@@ -4,13 +4,19 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.EnvironmentReader;
+import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.process.Build;
 import org.ackmark.bench.process.TerminalWidth;
@@ -21,8 +27,10 @@ import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.replicas.ssh.Ssh;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Finding.Severity;
+import org.ackmark.results.Quantities;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.environment.Environment;
+import org.ackmark.results.environment.HostLink;
 import org.ackmark.results.json.JsonReader;
 
 /**
@@ -37,6 +45,7 @@ public record ReplicaHosts(
     HostList list, List<Described> nodes, List<Finding> findings, MeasuredRoutes routes)
     implements AutoCloseable {
   private static final Duration LARGE_OFFSET = Duration.ofMillis(500);
+  private static final int MIN_MBPS = 1_000;
   private static final double NS_PER_SECOND = 1e9;
 
   /**
@@ -91,7 +100,7 @@ public record ReplicaHosts(
 
   /** Returns a line for each link, and a paragraph for each warning. */
   public String text() {
-    StringBuilder text = new StringBuilder(routes.text());
+    StringBuilder text = new StringBuilder(routes.text(environments()));
     for (Finding each : findings) {
       String words = "%s (%s). Fix: %s.".formatted(each.title(), each.evidence(), each.fix());
       text.append(TerminalWidth.beside("warning  " + each.id() + " ", words));
@@ -100,7 +109,7 @@ public record ReplicaHosts(
   }
 
   /**
-   * Returns the machine of each node, by the node's name.
+   * Returns the machine of each node with its link, by the node's name.
    *
    * @throws org.ackmark.results.ResultsException if a node has sent an invalid description
    */
@@ -108,11 +117,50 @@ public record ReplicaHosts(
     Map<String, Environment> environments = new HashMap<>();
     JsonReader reader = new JsonReader(SchemaVersion.CURRENT);
     for (Described each : nodes) {
+      Environment own = EnvironmentReader.read(KernelFiles.live(), List.of(), Instant.now());
       String node = each.node().name();
       byte[] json = each.description().environment().getBytes(StandardCharsets.UTF_8);
-      environments.put(node, reader.object(Path.of(node), json, Environment.class));
+      Environment follower = reader.object(Path.of(node), json, Environment.class);
+      environments.put(node, follower.withLink(routes.link(each, own, follower)));
     }
     return environments;
+  }
+
+  /** Returns a warning for each link that is half duplex or slow, and one if packets are lost. */
+  public List<Finding> linkFindings() {
+    Stream<Finding> lossy =
+        Stream.ofNullable(routes.retransmittedPercent())
+            .map(percent ->
+                new Finding(
+                    "H05",
+                    Severity.WARNING,
+                    "the network loses packets, and each loss can stall commits for 200 ms",
+                    Quantities.percent(percent) + " of the leader's TCP segments were sent again",
+                    "look for drops and errors with ip -s link, and on the switch"));
+    return Stream.concat(lossy, poorLinks()).toList();
+  }
+
+  private Stream<Finding> poorLinks() {
+    return new TreeMap<>(environments())
+        .entrySet().stream()
+            .filter(it -> it.getValue().link() != null && isPoor(it.getValue().link()))
+            .map(it ->
+                new Finding(
+                        "D34",
+                        Severity.WARNING,
+                        "its link is half duplex or slower than 1 Gbit/s, and may be the"
+                            + " bottleneck",
+                        it.getValue().link().ends(),
+                        "check auto-negotiation, the cable and the switch, or use another network")
+                    .on(it.getKey()));
+  }
+
+  static boolean isPoor(HostLink link) {
+    return Stream.of(link.leader(), link.follower())
+        .filter(Objects::nonNull)
+        .anyMatch(end ->
+            "half".equals(end.link().duplex())
+                || (end.speedMbps() != null && end.speedMbps() < MIN_MBPS));
   }
 
   @Override

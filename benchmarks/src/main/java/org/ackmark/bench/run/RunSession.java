@@ -14,6 +14,7 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Disturbance;
@@ -74,6 +75,11 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     MeasurementMethod method = (hosts == null ? plan.reuse() : hosts.reuse()).method();
     int version = method.version(plan.profile().points().stream().map(it -> it.log()).toList());
     return new Identity(version, plan.profile().name(), profile, plan.schedule().seed());
+  }
+
+  @Override
+  public Stream<Replication> replications() {
+    return plan.profile().points().stream().flatMap(it -> it.log().replication().stream());
   }
 
   @Override

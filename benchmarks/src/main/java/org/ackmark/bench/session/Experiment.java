@@ -2,7 +2,9 @@ package org.ackmark.bench.session;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 
@@ -67,5 +69,15 @@ public interface Experiment {
   /** Returns the observations so far; none if the experiment makes none. */
   default List<Observation> observations() {
     return List.of();
+  }
+
+  /** Returns the time in which the whole command must end, including the start of its hosts. */
+  default long timeLimitNs() {
+    return Long.MAX_VALUE;
+  }
+
+  /** Returns how the measured logs are replicated. */
+  default Stream<Replication> replications() {
+    return Stream.empty();
   }
 }

@@ -114,16 +114,17 @@ public final class RecordedSession {
             work.claimSecond(options.secondDirectory(), experiment.neededSecondBytes())) {
       work.requireFree(experiment.neededBytes());
       experiment.announcement().forEach(console.notes()::println);
+      options.source().use(experiment.replications()).ifPresent(console.notes()::println);
       work.warningAbout(second).ifPresent(console.notes()::println);
       Diagnosis own = experiment.isTimed() ? diagnose() : new Diagnosis(List.of(), false);
       if (own.refused()) {
         show(own);
         return Optional.empty();
       }
-      try (var _ = options.source().start(console.notes());
+      try (var _ = options.source().start(console.notes(), experiment.timeLimitNs());
           ReplicaHosts hosts = ReplicaHosts.of(options.hosts(), work.path())) {
         HostDiagnoses followers = diagnoseFollowers();
-        Diagnosis diagnosis = own.with(followers.findings());
+        Diagnosis diagnosis = own.with(followers.findings()).with(hosts.linkFindings());
         show(diagnosis);
         if (diagnosis.refused()) {
           return Optional.empty();
@@ -281,6 +282,12 @@ public final class RecordedSession {
                   was.fingerprint(),
                   environment.fingerprint(),
                   SetupChange.sentence("then", was, environment).map("; "::concat).orElse("")));
+    }
+    Optional<String> change = SetupChange.sentence("then", was, environment);
+    if (change.isPresent()) {
+      throw new UsageException(
+          "run %s was started on another network or number of CPUs, so it can't be resumed; %s; if a link was only busy, try again"
+              .formatted(run.id(), change.get()));
     }
     return run;
   }

@@ -27,6 +27,7 @@ import org.ackmark.results.verdict.Gap;
  *     was not loaded
  * @param unsentSize see {@link RateTrial#unsentSize}
  * @param sharing what its replicas share, if it missed the objective and that may be why
+ * @param lagged whether a follower fell behind, which no looser bound excuses
  */
 @RecordBuilder
 record LoadTestResult(
@@ -38,7 +39,8 @@ record LoadTestResult(
     Interference interference,
     LatencyHistogram histogram,
     Optional<Gap> unsentSize,
-    Optional<String> sharing)
+    Optional<String> sharing,
+    boolean lagged)
     implements LoadTestResultBuilder.With {
   /** The response time of a failed load; longer than any recorded time. */
   static final long FAILED_NS = 1_000_000_000_000_000L;
@@ -58,7 +60,8 @@ record LoadTestResult(
         null,
         null,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   static LoadTestResult of(RateTrial trial, Optional<Slo> slo, LatencyHistogram histogram) {
@@ -72,12 +75,13 @@ record LoadTestResult(
         observation.block(),
         trial.ratePerSecond(),
         trial.response(),
-        held ? null : observation.why(),
+        held ? trial.laggingFollower().orElse(null) : observation.why(),
         trial.disturbed(),
         Interference.of(observation).orElse(null),
         histogram,
         trial.unsentSize(slo),
-        trial.missedBySharing(slo));
+        trial.missedBySharing(slo),
+        held && trial.laggingFollower().isPresent());
   }
 
   /**
@@ -105,6 +109,7 @@ record LoadTestResult(
    */
   LoadTestResult under(Slo looser) {
     return !failed()
+            && !lagged
             && isAllowedStall((double) ns(Slo.Statistic.MAX), response, Optional.of(looser))
         ? withProblem(null)
         : this;

@@ -47,7 +47,11 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
         switch (setting.outcome()) {
           case MET ->
               evidence.passed() ? null : "The load tests passed, but " + evidence.sentence() + ".";
-          case INCONCLUSIVE -> openAnswer(setting);
+          case INCONCLUSIVE ->
+              setting
+                  .lag()
+                  .map(lag -> "In most tests " + lag + "; check its link and disk.")
+                  .orElseGet(() -> openAnswer(setting));
           case NOT_MET ->
               sharing(setting).isPresent()
                   ? sharing(setting).get()

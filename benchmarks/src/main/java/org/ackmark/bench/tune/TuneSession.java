@@ -80,6 +80,11 @@ final class TuneSession extends RateExperiment {
   }
 
   @Override
+  public long timeLimitNs() {
+    return plan.budgetNs();
+  }
+
+  @Override
   public List<String> announcement() {
     return plan.summary();
   }

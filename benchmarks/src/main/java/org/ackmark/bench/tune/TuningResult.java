@@ -42,6 +42,7 @@ record TuningResult(
     return best.outcome() == Outcome.NOT_MET
         && best.brokenPromise() == null
         && best.failure().isEmpty()
+        && best.lag().isEmpty()
         && (best.held() != Outcome.MET || isWithinLimits(best.ns(Slo.Statistic.P50)))
         && trials.unreachedDelaysNs().anyMatch(this::isWithinLimits);
   }

@@ -133,6 +133,13 @@ record VerifiedSetting(
     return !load.held() || terms().anyMatch(load::misses);
   }
 
+  /** Names a follower that fell behind in most loads. */
+  Optional<String> lag() {
+    List<String> all =
+        loads().stream().filter(LoadTestResult::lagged).map(LoadTestResult::problem).toList();
+    return 2 * all.size() > loads().size() ? Optional.of(all.getLast()) : Optional.empty();
+  }
+
   /** Returns the reason if every load failed, so that nothing is known about the setting. */
   Optional<String> failure() {
     return blocks.stream().allMatch(LoadTestResult::failed)

@@ -11,7 +11,12 @@ import org.ackmark.bench.replicas.HostList.Described;
 import org.ackmark.bench.replicas.node.ControlMessage;
 import org.ackmark.bench.replicas.node.Names;
 import org.ackmark.results.Finding;
+import org.ackmark.results.environment.HostLink;
+import org.ackmark.results.environment.NetworkInterface;
+import org.ackmark.results.environment.NetworkLink;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicaHostsTest {
   private static final String BUILD = "1 (commit abc, content 123)";
@@ -20,7 +25,17 @@ class ReplicaHostsTest {
     return new Described(
         Names.node(id),
         new ControlMessage.Description(version, identity, "disk-" + identity, 0, "{}"),
-        TimeUnit.MILLISECONDS.toNanos(aheadMs));
+        TimeUnit.MILLISECONDS.toNanos(aheadMs),
+        "eth0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"full, 10000, false", "full, , false", "half, 1000, true", "full, 100, true"})
+  void shouldNotPassAPoorLinkAtEitherEnd(String duplex, Integer mbps, boolean poor) {
+    NetworkLink state = new NetworkLink("up", duplex, null, null, null, null);
+    NetworkInterface end = new NetworkInterface("eth0", true, null, null, mbps, 1500, state);
+    assertEquals(poor, ReplicaHosts.isPoor(new HostLink(end, null, 1, 1, false)));
+    assertEquals(poor, ReplicaHosts.isPoor(new HostLink(null, end, 1, 1, false)));
   }
 
   @Test

@@ -230,7 +230,8 @@ final class SimulatedTrials implements SettingTrials {
             null,
             times,
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            /* lagged= */ false);
   }
 
   private static LatencyHistogram histogram(Latency response) {

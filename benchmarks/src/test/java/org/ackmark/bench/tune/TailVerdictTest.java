@@ -48,7 +48,16 @@ class TailVerdictTest {
       times.record(900 * MS, 24 * percent);
     }
     return new LoadTestResult(
-        0, 800, times.latency(), null, false, cause, times, Optional.empty(), Optional.empty());
+        0,
+        800,
+        times.latency(),
+        null,
+        false,
+        cause,
+        times,
+        Optional.empty(),
+        Optional.empty(),
+        /* lagged= */ false);
   }
 
   /** Tunes on a machine whose loads of the verification, counted from 0, are given. */
@@ -219,7 +228,8 @@ class TailVerdictTest {
             Interference.COMPILER,
             null,
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            /* lagged= */ false);
     assertAnswer(Outcome.INCONCLUSIVE, "JIT compilation may be the cause", tune(P99, _ -> slow));
     assertAnswer(
         Outcome.INCONCLUSIVE, "JIT compilation may be the cause", tune("800/s", _ -> missed));

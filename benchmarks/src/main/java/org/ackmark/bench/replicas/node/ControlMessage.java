@@ -25,6 +25,12 @@ public sealed interface ControlMessage extends Message {
     throw new IllegalArgumentException("message=" + message);
   }
 
+  /** Asks through which interface the node reaches an address. Answered by {@link Routed}. */
+  record FindRoute(String address) implements ControlMessage {}
+
+  /** The name of that interface; empty if it is not known. */
+  record Routed(String networkInterface) implements ControlMessage {}
+
   /** Asks for the node's description. Answered by {@link Description}. */
   record Describe() implements ControlMessage {}
 

@@ -13,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.CompilerTime;
+import org.ackmark.bench.machine.LocalEnd;
 import org.ackmark.bench.machine.ThreadTime;
 import org.ackmark.bench.process.Closing;
 import org.ackmark.bench.process.DirectoryTrees;
@@ -110,6 +111,9 @@ final class NodeSession implements Service, AutoCloseable {
     try {
       return switch (request) {
         case ControlMessage.Describe _ -> description.get();
+        case ControlMessage.FindRoute find ->
+            new ControlMessage.Routed(
+                LocalEnd.towards(find.address()).map(LocalEnd::networkInterface).orElse(""));
         case ControlMessage.Open open -> open(open.part());
         case ControlMessage.Count _ -> new ControlMessage.Counted(counters());
         case ControlMessage.TimeCompiler _ -> new ControlMessage.Compiled(CompilerTime.ofThisJvm());

@@ -101,10 +101,11 @@ final class Provisioner {
    * Copies the program unless the host has it. Blocks until it is installed. A copy that fails
    * leaves nothing on the host.
    *
-   * @throws UsageException if the host has no room for it, or can't run it
+   * @param timeLimitNs of the whole command
+   * @throws UsageException if the host has no room for it, can't run it, or gets it too slowly
    * @throws NodeException if the connection fails
    */
-  void install(Examined host) throws IOException, InterruptedException {
+  void install(Examined host, long timeLimitNs) throws IOException, InterruptedException {
     if (host.installed()) {
       return;
     }
@@ -118,7 +119,7 @@ final class Provisioner {
     notes.accept("Copying ackmark and Java to %s (%s MiB).".formatted(name, mib));
     try (RemoteShell shell = RemoteShell.call(ssh, name, List.of("install_build", program.name))) {
       try {
-        program.writeTo(shell.input());
+        program.writeTo(new TimedCopy(shell.input(), name, program.bytes(), timeLimitNs));
       } catch (FileSystemException e) {
         throw e; // a file of this machine
       } catch (IOException e) {

@@ -237,6 +237,11 @@ final class RemoteShell implements AutoCloseable {
     } while (next >= 0);
   }
 
+  /** Blocks until the session has ended, and returns whether ssh lost its connection. */
+  boolean awaitDrop() throws InterruptedException {
+    return process.waitFor() == SSH_FAILED;
+  }
+
   /** Ends the function's input. */
   void endInput() {
     IOUtils.closeQuietly(input()); // fails if the session has ended already

@@ -51,17 +51,19 @@ public final class SshHosts implements AutoCloseable {
    * this machine has reached each of them. After a failure no node runs.
    *
    * @param notes takes sentences about the progress, from any thread
+   * @param timeLimitNs of the whole command, of which a copy may take half
    * @throws org.ackmark.bench.input.UsageException if a host or its directory can't be used
    * @throws IOException if a login fails, or a node does not start or can't be reached
    */
-  public static SshHosts start(List<Login> logins, Consumer<String> notes)
+  public static SshHosts start(List<Login> logins, Consumer<String> notes, long timeLimitNs)
       throws IOException, InterruptedException {
     try (ProgramCopy program = ProgramCopy.own()) {
-      return start(logins, notes, program);
+      return start(logins, notes, timeLimitNs, program);
     }
   }
 
-  private static SshHosts start(List<Login> logins, Consumer<String> notes, ProgramCopy program)
+  private static SshHosts start(
+      List<Login> logins, Consumer<String> notes, long timeLimitNs, ProgramCopy program)
       throws IOException, InterruptedException {
     Provisioner provisioner = new Provisioner(Ssh.SYSTEM, program, notes);
     List<Examined> examined = together(logins.size(), i -> provisioner.examine(logins.get(i)));
@@ -71,7 +73,7 @@ public final class SshHosts implements AutoCloseable {
           together(
               logins.size(),
               i -> {
-                provisioner.install(examined.get(i));
+                provisioner.install(examined.get(i), timeLimitNs);
                 return started.startNode(i + 1, examined.get(i), program.name);
               });
     } catch (IOException | InterruptedException | RuntimeException e) {

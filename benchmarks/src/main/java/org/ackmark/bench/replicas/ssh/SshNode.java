@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.HelperThread;
 import org.ackmark.bench.replicas.node.Lease;
@@ -19,26 +20,74 @@ import org.ackmark.bench.replicas.node.Names;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.node.NodeProcess;
 import org.ackmark.bench.replicas.spec.Hosts.Host;
+import org.ackmark.wal.io.Joining;
 
 /**
  * A node that runs in an ssh session. It keeps its files in a new directory, and ends and deletes
- * them when this process no longer renews its {@link Lease}. Not thread-safe.
+ * them when this process no longer renews its {@link Lease}. If the login drops, a new node starts
+ * at the same address, without files. Not thread-safe.
  */
 public final class SshNode implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
   private static final String ERROR = "ackmark: ";
 
-  private final RemoteShell shell;
-  private final HelperThread heartbeat;
+  private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+  private static final Duration LAST_RETRY = Duration.ofSeconds(16);
 
-  private SshNode(RemoteShell shell) {
-    this.shell = shell;
-    this.heartbeat = new HelperThread("ackmark-heartbeat", this::beat).start();
+  private final Ssh ssh;
+  private final Host host;
+  private final Supplier<List<String>> call; // each time with a new directory
+  private final Thread keeper =
+      Thread.ofPlatform().daemon().name("ackmark-ssh-keeper").unstarted(this::keep);
+  private Session session; // belongs to the keeper while that runs
+
+  /** One login, whose lease is renewed until it is closed. */
+  private record Session(RemoteShell shell, HelperThread heartbeat) {
+    Session(RemoteShell shell) {
+      this(shell, new HelperThread("ackmark-heartbeat", thread -> beat(shell, thread)).start());
+    }
+
+    private static void beat(RemoteShell shell, HelperThread thread) {
+      while (!thread.stopped() && shell.send("\n")) {
+        LockSupport.parkNanos(Lease.RENEWAL.toNanos());
+      }
+    }
+
+    void close() {
+      heartbeat.stop();
+      shell.close();
+    }
   }
 
-  private void beat(HelperThread thread) {
-    while (!thread.stopped() && shell.send("\n")) {
-      LockSupport.parkNanos(Lease.RENEWAL.toNanos());
+  private SshNode(Ssh ssh, Host host, Supplier<List<String>> call)
+      throws IOException, InterruptedException {
+    this.ssh = ssh;
+    this.host = host;
+    this.call = call;
+    session = logIn();
+    keeper.start();
+  }
+
+  /** A node that ends by itself stays away, because another one would hide its failure. */
+  private void keep() {
+    try {
+      while (session.shell.awaitDrop()) {
+        session.close();
+        session = logInAgain();
+      }
+    } catch (InterruptedException e) {
+      // it is being closed
+    }
+  }
+
+  private Session logInAgain() throws InterruptedException {
+    for (Duration pause = FIRST_RETRY; ; ) {
+      Thread.sleep(pause);
+      try {
+        return logIn();
+      } catch (IOException | UsageException e) { // until it returns, measurements name the host
+        pause = pause.equals(LAST_RETRY) ? pause : pause.multipliedBy(2);
+      }
     }
   }
 
@@ -52,7 +101,8 @@ public final class SshNode implements AutoCloseable {
       throws IOException, InterruptedException {
     String program = RemoteShell.program(host.command());
     String secret = "--secret-file " + path(secretFile);
-    return start(ssh, host, List.of("serve", newFolder(host), program, arguments(host), secret));
+    return new SshNode(
+        ssh, host, () -> List.of("serve", newFolder(host), program, arguments(host), secret));
   }
 
   /**
@@ -62,9 +112,12 @@ public final class SshNode implements AutoCloseable {
    */
   static SshNode copied(Ssh ssh, Host host, String build, String secret)
       throws IOException, InterruptedException {
-    List<String> call =
-        List.of("serve_build", quoted(build), quoted(secret), newFolder(host), arguments(host));
-    return start(ssh, host, call);
+    return new SshNode(
+        ssh,
+        host,
+        () ->
+            List.of(
+                "serve_build", quoted(build), quoted(secret), newFolder(host), arguments(host)));
   }
 
   private static String newFolder(Host host) {
@@ -84,20 +137,19 @@ public final class SshNode implements AutoCloseable {
     return "quorum node --for-one-run --id " + host.id() + " --listen " + quoted(listen);
   }
 
-  private static SshNode start(Ssh ssh, Host host, List<String> call)
-      throws IOException, InterruptedException {
-    SshNode node = new SshNode(RemoteShell.call(ssh, host.ssh(), call));
+  private Session logIn() throws IOException, InterruptedException {
+    Session next = new Session(RemoteShell.call(ssh, host.ssh(), call.get()));
     try {
-      Optional<String> line = node.shell.next(START_TIMEOUT, "check that ackmark starts there");
+      Optional<String> line = next.shell.next(START_TIMEOUT, "check that ackmark starts there");
       if (line.isEmpty()) {
-        throw new NodeException(failure(host, node.shell));
+        throw new NodeException(failure(host, next.shell));
       }
       if (line.get().equals(NodeProcess.PORT_TAKEN)) {
-        throw new BindException(failure(host, node.shell));
+        throw new BindException(failure(host, next.shell));
       }
-      return node;
+      return next;
     } catch (IOException | InterruptedException | RuntimeException e) {
-      node.close();
+      next.close();
       throw e;
     }
   }
@@ -132,7 +184,8 @@ public final class SshNode implements AutoCloseable {
    */
   @Override
   public void close() {
-    heartbeat.stop();
-    shell.close();
+    keeper.interrupt();
+    Joining.uninterruptibly(keeper);
+    session.close();
   }
 }

@@ -80,6 +80,7 @@ class LayoutsTest {
             List.of(
                 new MeasuredRoutes.ToHost("byzantium", "b", new Route(1_000, 0, 1), false, null),
                 new MeasuredRoutes.ToHost("cyrene", "c", new Route(9_000, 0, 1), false, null)),
+            null,
             null);
     assertEquals(List.of("a", "a without b"), layouts(routes.addedTo(REAL), 2));
     assertThrows(IllegalArgumentException.class, () -> new Layouts(REAL, 3, 2, Optional.of("b")));

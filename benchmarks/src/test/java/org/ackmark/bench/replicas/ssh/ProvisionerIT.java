@@ -81,7 +81,7 @@ class ProvisionerIT {
 
   private void provide() throws IOException, InterruptedException {
     Provisioner provisioner = new Provisioner(ssh, program, notes::add);
-    provisioner.install(provisioner.examine(DB2));
+    provisioner.install(provisioner.examine(DB2), Long.MAX_VALUE);
   }
 
   private static Set<String> namesIn(Path directory) {

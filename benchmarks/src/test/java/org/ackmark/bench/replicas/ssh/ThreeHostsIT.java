@@ -14,9 +14,14 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.cli.Program;
 import org.ackmark.bench.run.DiskFolder;
+import org.ackmark.results.HostUse;
+import org.ackmark.results.Observation;
+import org.ackmark.results.environment.HostLink;
+import org.ackmark.results.files.RunDirectory;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code --ssh} with a real sshd, on the hosts of {@code benchmarks/rigs/three-hosts}. */
@@ -69,6 +74,39 @@ class ThreeHostsIT {
               file + " names a host or its directory");
         }
       }
+    }
+  }
+
+  @Test
+  void shouldNotMeasureOnWithoutAFollowerWhoseLoginDropped() throws Exception {
+    try (DiskFolder folder = new DiskFolder()) {
+      Path out = folder.path().resolve("out");
+      String drop =
+          """
+          during() {
+            until [ -s '%s/observations.jsonl' ]; do sleep 0.1; done
+            kill $(pgrep -P "${sshd[2]}")
+          }
+          """
+              .formatted(out);
+      Path hook = Files.writeString(folder.path().resolve("hook"), drop);
+      List<String> words = new ArrayList<>(List.of("--hook", hook.toString()));
+      words.add(launcher(folder.path()).toString());
+      String run =
+          "run --ssh host1:/srv/data,host2:/srv/data --dir /srv/data --allow-busy --quorum 3"
+              + " --variant group --threads callbacks --writers 8 -p blocks=4 -p powerCuts=0s"
+              + " -p observation.rehearsal=2s --out";
+      words.addAll(List.of(run.split(" ")));
+      words.add(out.toString());
+      Ended ended = rig(folder.path(), words);
+      assertEquals(0, ended.code(), ended.said());
+      List<Observation> all = RunDirectory.open(out).observations().all();
+      assertTrue(HostUse.lostIn(all).isPresent(), ended.said());
+      assertEquals(Optional.empty(), HostUse.lostIn(List.of(all.getLast())), ended.said());
+      assertTrue(
+          ended.said().contains("3 replicas on this machine, host1 and host2"), ended.said());
+      HostLink link = RunDirectory.open(out).environment().followers().get("cyrene").link();
+      assertEquals("eth0 eth0", link.leader().name() + " " + link.follower().name());
     }
   }
 
