@@ -76,10 +76,12 @@ final class RunValues {
 
   /** Returns the median over the blocks of each run; NaN for a run without values. */
   double[] byRun(Point point, Metric metric) {
-    return IntStream.range(0, runs.size())
-        .mapToObj(run -> values(run, point, metric))
-        .mapToDouble(values -> values.length == 0 ? Double.NaN : Spread.median(values))
-        .toArray();
+    double[] medians = new double[runs.size()];
+    for (int run = 0; run < medians.length; run++) {
+      double[] values = values(run, point, metric);
+      medians[run] = values.length == 0 ? Double.NaN : Spread.median(values);
+    }
+    return medians;
   }
 
   /** Returns {@link #byRun(Point, Metric)} for many points at once. */
@@ -90,6 +92,11 @@ final class RunValues {
 
   int validBlocks(Point point) {
     return runs.stream().mapToInt(run -> run.getOrDefault(point, List.of()).size()).sum();
+  }
+
+  /** Returns whether any run has a value. */
+  boolean has(Point point, Metric metric) {
+    return IntStream.range(0, runs.size()).anyMatch(run -> values(run, point, metric).length > 0);
   }
 
   /** Returns one value for each block of all runs. */
@@ -113,18 +120,22 @@ final class RunValues {
 
   /** The blocks show how much a rate varies, but only the table knows which rate lasts. */
   private double[] values(int run, Point point, Metric metric) {
-    double[] logs =
-        runs.get(run).getOrDefault(point, List.of()).stream()
-            .mapToDouble(observation -> metric.of(observation).orElse(0))
-            .filter(value -> value > 0)
-            .map(Math::log)
-            .toArray();
-    double shift =
-        tableRate(run, point, metric)
-            .filter(_ -> logs.length > 0)
-            .map(rate -> Math.log(rate) - Spread.median(logs))
-            .orElse(0.0);
-    return Arrays.stream(logs).map(value -> value + shift).toArray();
+    List<Observation> own = runs.get(run).getOrDefault(point, List.of());
+    double[] all = new double[own.size()];
+    int count = 0;
+    for (Observation each : own) { // no stream: this runs for every metric of every point
+      double value = metric.of(each).orElse(0);
+      if (value > 0) {
+        all[count++] = Math.log(value);
+      }
+    }
+    double[] logs = Arrays.copyOf(all, count);
+    Optional<Double> rate = tableRate(run, point, metric);
+    if (rate.isPresent() && count > 0) {
+      double shift = Math.log(rate.get()) - Spread.median(logs);
+      Arrays.setAll(logs, i -> logs[i] + shift);
+    }
+    return logs;
   }
 
   private static List<List<Observation>> blocks(StoredRun run) {

@@ -220,8 +220,7 @@ public final class SessionComparison {
 
   private boolean held(Point point) {
     Metric metric = contrast.run().primaryMetric(point);
-    return baseValues.blocks(point, metric).length > 0
-        && candidateValues.blocks(point, metric).length > 0;
+    return baseValues.has(point, metric) && candidateValues.has(point, metric);
   }
 
   private List<String> notes() {

@@ -1,6 +1,5 @@
 package org.ackmark.results.stats;
 
-import java.util.Arrays;
 import org.ackmark.results.Checks;
 
 /**
@@ -69,11 +68,19 @@ public final class SessionSpread {
   /** Averages the distances from the first value, so that equal values have exactly no spread. */
   private static double mean(double[] values) {
     double first = values[0];
-    return first + Arrays.stream(values).map(value -> value - first).sum() / values.length;
+    double sum = 0;
+    for (double value : values) {
+      sum += value - first;
+    }
+    return first + sum / values.length;
   }
 
   private static double squares(double[] values) {
     double mean = mean(values);
-    return Arrays.stream(values).map(value -> (value - mean) * (value - mean)).sum();
+    double sum = 0;
+    for (double value : values) {
+      sum += (value - mean) * (value - mean);
+    }
+    return sum;
   }
 }

@@ -21,6 +21,9 @@ public record MachineSpeed(SortedMap<Integer, Double> byBlock) {
   private static final int MIN_ROWS = 3;
 
   static MachineSpeed of(List<SortedMap<Integer, Double>> ratesOfRows) {
+    if (ratesOfRows.size() < MIN_ROWS) {
+      return new MachineSpeed(new TreeMap<>());
+    }
     Map<Integer, List<Double>> shares = new TreeMap<>();
     for (SortedMap<Integer, Double> rates : ratesOfRows) {
       double mean = Math.exp(rates.values().stream().mapToDouble(Math::log).average().orElse(0));

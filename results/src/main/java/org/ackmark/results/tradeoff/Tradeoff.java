@@ -76,17 +76,10 @@ public record Tradeoff(
       List<Sustained> runs,
       Tiebreak tiebreak) {
     Point point = all.getFirst().point();
-    Sustained run =
-        runs.stream().filter(it -> it.window().point().equals(point)).findFirst().orElse(null);
+    Sustained run = runOf(point, runs);
     Optional<Fall> early =
         machine.ownFall(writeRates(all)).filter(it -> run == null || !it.isOverIn(run));
-    int first = early.map(Fall::block).orElse(machine.firstBlock());
-    List<Observation> lasting =
-        writeRates(all).isEmpty() || all.stream().allMatch(it -> it.block() < first)
-            ? all
-            : all.stream()
-                .filter(it -> it.block() >= first || it.status() == Status.FAILED)
-                .toList();
+    List<Observation> lasting = lasting(all, early, machine);
     Tradeoff row =
         TradeoffBuilder.builder()
             .name(point.variant())
@@ -116,6 +109,47 @@ public record Tradeoff(
         .fall()
         .map(it -> checked.withFall(it).sustaining(it.toPerSecond(), tails))
         .orElse(checked);
+  }
+
+  /**
+   * Returns only the rate of that row, which is much cheaper; empty unless it has one and writes.
+   */
+  static Optional<Double> lastingRate(
+      List<Observation> all, MachineSpeed machine, List<Sustained> runs) {
+    SortedMap<Integer, Double> rates = writeRates(all);
+    if (rates.isEmpty()) {
+      return Optional.empty();
+    }
+    Double rate =
+        runOf(all.getFirst().point(), runs) != null
+            ? Double.valueOf(
+                of(
+                        all,
+                        LossEvidence.NONE,
+                        new PooledTails(null, false),
+                        machine,
+                        runs,
+                        Tiebreak.NONE)
+                    .perSecond())
+            : Quartiles.medianOf(
+                Summary.used(lasting(all, machine.ownFall(rates), machine)),
+                it -> it.cost().commitsPerSecond());
+    return Optional.ofNullable(rate).filter(it -> it > 0);
+  }
+
+  private static Sustained runOf(Point point, List<Sustained> runs) {
+    return runs.stream().filter(it -> it.window().point().equals(point)).findFirst().orElse(null);
+  }
+
+  /** Leaves out the blocks before the row or the machine became slower for good. */
+  private static List<Observation> lasting(
+      List<Observation> all, Optional<Fall> early, MachineSpeed machine) {
+    int first = early.map(Fall::block).orElse(machine.firstBlock());
+    return first == 0
+            || writeRates(all).isEmpty()
+            || all.stream().allMatch(it -> it.block() < first)
+        ? all
+        : all.stream().filter(it -> it.block() >= first || it.status() == Status.FAILED).toList();
   }
 
   private Tradeoff in(FaultPhase phase) {

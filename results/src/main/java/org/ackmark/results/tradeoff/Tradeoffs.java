@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Fault;
@@ -68,12 +67,8 @@ public record Tradeoffs(
     List<Tradeoff> all = new ArrayList<>();
     List<Sustained> sustained = tails.run() == null ? List.of() : Sustained.in(tails.run());
     Tiebreak tiebreak = tails.run() == null ? Tiebreak.NONE : Tiebreak.in(tails.run());
-    List<List<Observation>> byRow =
-        List.copyOf(
-            Groups.by(observations, it -> Arrays.<Object>asList(it.point(), it.arm())).values());
-    Map<String, MachineSpeed> speeds = new HashMap<>();
-    Groups.by(byRow, own -> own.getFirst().point().writersLabel(), Tradeoff::writeRates)
-        .forEach((load, rates) -> speeds.put(load, MachineSpeed.of(rates)));
+    List<List<Observation>> byRow = byRow(observations);
+    Map<String, MachineSpeed> speeds = speeds(byRow);
     for (List<Observation> own : byRow) {
       MachineSpeed machine = speeds.get(own.getFirst().point().writersLabel());
       all.add(Tradeoff.of(own, evidence, tails, machine, sustained, tiebreak));
@@ -82,6 +77,19 @@ public record Tradeoffs(
     byWork(all.stream().map(row -> row.withUnchecked(Sustained.putInDoubt(row, all))).toList())
         .forEach((work, rows) -> tables.addAll(byLoad(work, rows)));
     return tables;
+  }
+
+  private static List<List<Observation>> byRow(List<Observation> observations) {
+    return List.copyOf(
+        Groups.by(observations, it -> Arrays.<Object>asList(it.point(), it.arm())).values());
+  }
+
+  /** Returns the speed of the machine under each load. */
+  private static Map<String, MachineSpeed> speeds(List<List<Observation>> byRow) {
+    Map<String, MachineSpeed> speeds = new HashMap<>();
+    Groups.by(byRow, own -> own.getFirst().point().writersLabel(), Tradeoff::writeRates)
+        .forEach((load, rates) -> speeds.put(load, MachineSpeed.of(rates)));
+    return speeds;
   }
 
   /**
@@ -100,9 +108,16 @@ public record Tradeoffs(
    * faults are left out, because they are compared over their whole windows.
    */
   public static Map<Point, Double> lastingRates(List<Observation> observations, Path run) {
-    return allRows(ofRates(observations, LossEvidence.NONE, run)).stream()
-        .filter(row -> !Tradeoff.writeRates(row.observations()).isEmpty() && row.perSecond() > 0)
-        .collect(Collectors.toMap(Tradeoff::point, Tradeoff::perSecond));
+    List<Sustained> sustained = run == null ? List.of() : Sustained.in(run);
+    List<List<Observation>> byRow = byRow(observations);
+    Map<String, MachineSpeed> speeds = speeds(byRow);
+    Map<Point, Double> rates = new HashMap<>();
+    for (List<Observation> own : byRow) {
+      Point point = own.getFirst().point();
+      Tradeoff.lastingRate(own, speeds.get(point.writersLabel()), sustained)
+          .ifPresent(rate -> rates.put(point, rate));
+    }
+    return rates;
   }
 
   /** Returns each row of some tables once, also those that have become a column. */
