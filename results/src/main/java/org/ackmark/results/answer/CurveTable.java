@@ -160,7 +160,11 @@ public final class CurveTable {
     Document text = new Document();
     if (!objective.limitsNs().isEmpty()) {
       text.beside(
-          "  ", MEETS.strip() + ": every block met " + names.profile().path("slo").asText());
+          "  ",
+          MEETS.strip()
+              + ": every block met "
+              + names.profile().path("slo").asText()
+              + ". The highest rate ignores that limit.");
     }
     if (curves.stream().anyMatch(this::dropsSyncs)) {
       text.warning(LossLabels.SYNCS_DROPPED);
@@ -175,6 +179,11 @@ public final class CurveTable {
             text.beside(
                 Status.DISTURBED.sign() + " ",
                 "every block was disturbed; in one, " + it.blocks().getFirst().why()));
+    if (steps().stream()
+        .anyMatch(
+            it -> it.summary().worst() == Status.DISTURBED && it.summary().mark() == Status.OK)) {
+      text.beside("  ", "Medians leave out disturbed blocks.");
+    }
     for (LoadCurve curve : curves) {
       curve.steps().stream()
           .flatMap(it -> it.blocks().stream())

@@ -137,7 +137,9 @@ final class DeviceChecks {
     }
     return s.directory().chain().anyMatch(it -> it.kind().equals("md"))
         ? Symptom.fine("the RAID is complete and idle", "md/degraded and md/sync_action")
-        : Symptom.unknown("state of a RAID");
+        : s.disks().isEmpty()
+            ? Symptom.unknown("state of a RAID")
+            : Symptom.fine("no md RAID; other kinds are not checked", s.diskNames());
   }
 
   /** Reports limits for any device, because in a stack of devices a limit may name any of them. */
