@@ -114,7 +114,7 @@ final class BaselineCommand extends CommandGroup {
                 + folder
                 + " unless you promote them too");
       }
-      new BaselineGate(store, name, "").caveat(stored).ifPresent(terminal::note);
+      BaselineOptions.gate(store, name, "").caveat(stored).ifPresent(terminal::note);
       return store;
     }
 

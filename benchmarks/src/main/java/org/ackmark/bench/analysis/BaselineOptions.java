@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
@@ -11,14 +12,16 @@ import org.ackmark.results.Point;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.baseline.BaselineGate;
 import org.ackmark.results.baseline.Baselines;
-import org.ackmark.results.baseline.JudgedSeries;
+import org.ackmark.results.baseline.CpuPool;
 import org.ackmark.results.baseline.RunFolder;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.compare.Side;
 import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.history.Annotation;
 import org.ackmark.results.history.History;
+import org.ackmark.results.history.PairedNights;
 import org.ackmark.results.report.HistoryPage;
 import picocli.CommandLine.Option;
 
@@ -41,17 +44,60 @@ final class BaselineOptions {
   private String name;
 
   @Option(
+      names = "--nights",
+      paramLabel = "DIR",
+      description =
+          "The dated comparisons (--out) of earlier runs with two builds. A regression against the"
+              + " same base commit stays open until a run rules it out.")
+  private Path nights;
+
+  @Option(
       names = "--history",
       paramLabel = "FILE",
-      description =
-          "Also write the baseline's history up to this run, with the verdict, as an HTML page.")
+      description = "Also write the history up to this run, with the verdict, as an HTML page.")
   private Path page;
 
   /** The verdict on the speed, and the series from which it comes; null stands for none. */
-  record Speed(GateResult result, Baselines source, JudgedSeries series) {
+  record Speed(GateResult result, Baselines source, CpuPool series, PairedNights nights) {
     static Speed withoutSeries(GateResult result) {
-      return new Speed(result, null, null);
+      return new Speed(result, null, null, null);
     }
+  }
+
+  /** Returns a gate that prints the command of the CI job, if that has named one. */
+  static BaselineGate gate(Baselines baselines, String name, String options) {
+    return new BaselineGate(baselines, name, options, System.getenv("ACKMARK_ACCEPT_COMMAND"));
+  }
+
+  /** Judges the builds that were measured together with {@code run}. */
+  Speed judge(StoredRun run, List<Comparison> builds) {
+    List<Comparison> judged = builds;
+    PairedNights all = null;
+    if (nights != null) {
+      all = PairedNights.read(nights).plus(Instant.now(), withCommits(run, builds));
+      judged = List.of(all.judgedLast());
+    }
+    return new Speed(
+        GateResult.of(run.run().profileName(), run.environment(), judged), null, null, all);
+  }
+
+  /** The build of a third-party log is named after its files. */
+  private static Comparison withCommits(StoredRun run, List<Comparison> builds) {
+    Comparison first = builds.getFirst();
+    Side base = withCommit(run, first.base());
+    if (builds.size() > 1 || base.commits().isEmpty()) {
+      throw new UsageException("--nights needs one candidate, and the commit of the base");
+    }
+    return first.withBase(base).withCandidate(withCommit(run, first.candidate()));
+  }
+
+  private static Side withCommit(StoredRun run, Side side) {
+    return Stream.ofNullable(run.run().arms())
+        .flatMap(List::stream)
+        .filter(arm -> arm.name().equals(side.name()) && arm.git() != null)
+        .map(arm -> new Side(side.name(), side.runs(), List.of(arm.git().commit())))
+        .findFirst()
+        .orElse(side);
   }
 
   boolean given() {
@@ -59,6 +105,9 @@ final class BaselineOptions {
   }
 
   Speed judge(StoredRun candidate, Comparisons comparisons) {
+    if (nights != null) {
+      throw new UsageException("give either --baseline or --nights");
+    }
     // A missing directory is normal in the first night, but a missing file is a mistake.
     if (!Files.isDirectory(baselines)
         && (Files.exists(baselines) || baselines.toString().matches(".*\\.(json|s?csv)"))) {
@@ -68,9 +117,9 @@ final class BaselineOptions {
     if (found instanceof RunFolder folder && folder.singleResult().isPresent()) {
       return withOneResult(folder.singleResult().orElseThrow(), candidate, comparisons);
     }
-    BaselineGate gate = new BaselineGate(found, name, comparisons.options());
-    JudgedSeries series = gate.continuedBy(candidate, comparisons.margins(candidate));
-    return new Speed(gate.result(series, Instant.now()), found, series);
+    BaselineGate gate = gate(found, name, comparisons.options());
+    CpuPool series = gate.continuedBy(candidate, comparisons.margins(candidate));
+    return new Speed(gate.result(series, Instant.now()), found, series, null);
   }
 
   private static Speed withOneResult(StoredRun base, StoredRun candidate, Comparisons comparisons) {
@@ -91,7 +140,9 @@ final class BaselineOptions {
       return;
     }
     History history = History.withoutRuns(result);
-    if (speed.series == null) {
+    if (speed.nights != null) {
+      history = speed.nights.history(result);
+    } else if (speed.series == null) {
       terminal.note("the page has only the verdict, because no series of runs was read");
     } else {
       history = History.of(speed.source, speed.series, result).annotated(annotations(terminal));

@@ -26,6 +26,9 @@ import org.ackmark.results.verdict.Verdict;
 
 /** Collects the evidence on whether the build that a gate checks keeps its guarantees. */
 final class CandidateBuild {
+  static final String JMH_NAMES_NO_CODE =
+      "a file of JMH does not name the code that it measured; omit --crashes";
+
   private final StoredRun run;
   private final GateResult speed;
   private final List<Observation> observations;
@@ -88,8 +91,7 @@ final class CandidateBuild {
             .flatMap(row -> labels(row, logs).distinct().map(row::named))
             .toList();
     if (run.fromJmh()) {
-      throw new UsageException(
-          "a file of JMH does not name the code that it measured; omit --crashes");
+      throw new UsageException(JMH_NAMES_NO_CODE);
     }
     if (own.isEmpty()) {
       throw new UsageException(

@@ -1,6 +1,7 @@
 package org.ackmark.bench.analysis;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.ackmark.bench.analysis.BaselineOptions.Speed;
 import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.CrashesOption;
@@ -8,6 +9,7 @@ import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.ci.GateResult;
+import org.ackmark.results.compare.JmhRounds;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.files.StoredRun;
 import picocli.CommandLine.Command;
@@ -48,7 +50,9 @@ final class GateCommand extends AckmarkCommand {
 
   @Parameters(
       paramLabel = "RUN",
-      description = "The directory of the run to check, or results of JMH.")
+      description =
+          "The directory of the run to check, results of JMH, or a directory with those of two"
+              + " builds in base/ and candidate/.")
   private Path run;
 
   @Option(
@@ -61,11 +65,16 @@ final class GateCommand extends AckmarkCommand {
     Speed speed;
     GateResult result;
     try {
-      StoredRun candidate = StoredRun.read(run);
-      speed = speed(candidate);
-      result =
-          new CandidateBuild(candidate, speed.result())
-              .judge(stored.earlierPoints(speed, candidate), crashes.results());
+      if (JmhRounds.areIn(run) && !stored.given()) {
+        speed = speed(JmhRounds.read(run));
+        result = speed.result();
+      } else {
+        StoredRun candidate = StoredRun.read(run);
+        speed = speed(candidate);
+        result =
+            new CandidateBuild(candidate, speed.result())
+                .judge(stored.earlierPoints(speed, candidate), crashes.results());
+      }
     } catch (ResultsException | UsageException e) {
       // otherwise CI would report the previous build's result for this build
       GateResult failed = GateResult.failed("gate", null, e.getMessage());
@@ -78,15 +87,18 @@ final class GateCommand extends AckmarkCommand {
     return advisory ? ExitCode.OK : ComparisonOptions.exitCode(result.outcome());
   }
 
+  private Speed speed(JmhRounds rounds) {
+    if (!crashes.results().isEmpty()) {
+      throw new UsageException(CandidateBuild.JMH_NAMES_NO_CODE);
+    }
+    StoredRun last = rounds.candidate().getLast();
+    return stored.judge(last, List.of(rounds.compared(options.comparisons().margins(last))));
+  }
+
   private Speed speed(StoredRun candidate) {
-    String profile = candidate.run().profileName();
     if (!stored.given()) {
       requireArms(candidate);
-      return Speed.withoutSeries(
-          GateResult.of(
-              profile,
-              candidate.environment(),
-              options.comparisons().arms(candidate, options.arm)));
+      return stored.judge(candidate, options.comparisons().arms(candidate, options.arm));
     }
     return stored.judge(candidate, options.comparisons());
   }
@@ -112,7 +124,10 @@ final class GateCommand extends AckmarkCommand {
     }
     surfaces.show(result, System.getenv(), terminal);
     if (result.problem() == null) {
-      options.write(result.comparisons(), StoredRun.isJmh(run) ? null : run, terminal);
+      options.write(
+          result.comparisons(),
+          StoredRun.isJmh(run) || JmhRounds.areIn(run) ? null : run,
+          terminal);
     }
   }
 }

@@ -15,6 +15,7 @@ import org.ackmark.results.PointName;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.compare.Acceptance;
 import org.ackmark.results.files.DurableFile;
+import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.JsonReader;
 
@@ -26,7 +27,15 @@ import org.ackmark.results.json.JsonReader;
 final class AcceptedFile {
   private static final String NAME = "accepted";
 
+  /** Version 1.3.0 accepted a run only for its own CPU, and its acceptances lack this file. */
+  private static final String ALL_CPUS = "accepted-for-all-cpus";
+
   private AcceptedFile() {}
+
+  /** Returns whether a run's acceptance counts for its whole {@link CpuPool}. */
+  static boolean isForAllCpus(Path run) {
+    return Files.exists(run.resolve(ALL_CPUS));
+  }
 
   /** Returns the acceptances in a series of runs. */
   static List<Acceptance> of(List<StoredRun> runs) {
@@ -56,6 +65,9 @@ final class AcceptedFile {
    */
   static void add(Path run, List<Point> benchmarks, List<StoredRun> series) {
     Set<String> names = benchmarks.stream().map(PointName::of).collect(Collectors.toSet());
+    if (Files.exists(run.resolve(RunDirectory.RUN))) {
+      DurableFile.replace(run.resolve(ALL_CPUS), "");
+    }
     add(run, names);
     // A later acceptance would overrule this one.
     series.stream()

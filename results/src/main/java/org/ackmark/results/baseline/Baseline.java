@@ -138,6 +138,11 @@ public record Baseline(
     return run.fromJmh() ? run.identity() : List.of(run.run().startedAt(), run.observations());
   }
 
+  /** Returns how many of its runs had started by then. */
+  int runsUpTo(Instant time) {
+    return (int) runs.stream().takeWhile(it -> !it.run().startedAt().isAfter(time)).count();
+  }
+
   Instant last() {
     return runs.getLast().run().startedAt();
   }

@@ -118,8 +118,17 @@ public final class BaselineStore implements Baselines {
 
   @Override
   public List<Baseline> series() {
+    return latest(all());
+  }
+
+  @Override
+  public List<Baseline> series(String name) {
+    return latest(named(name));
+  }
+
+  private static List<Baseline> latest(List<Baseline> baselines) {
     return RunSeries.latest(
-        all().stream()
+        baselines.stream()
             .map(all ->
                 all.only(
                     it -> it.run().status() != RunStatus.INTERRUPTED && it.run().claimsFigures()))

@@ -36,6 +36,11 @@ public sealed interface Baselines permits BaselineStore, RunFolder {
   /** Returns all series, except those that another one continues. */
   List<Baseline> series();
 
+  /** Returns those of the {@link #series()} that may have this name. */
+  default List<Baseline> series(String name) {
+    return series();
+  }
+
   /** Returns the runs of all machines, profiles and methods that have this name. */
   Stream<StoredRun> runs(String name);
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.compare.ChangeKind;
@@ -28,7 +27,7 @@ public final class JudgedSeries {
   private final Baseline before;
   private final StoredRun run;
   private final Margins margins;
-  private final Function<StoredRun, String> acceptance;
+  private final AcceptCommand acceptance;
   private final GateReplay replay;
 
   /**
@@ -36,7 +35,7 @@ public final class JudgedSeries {
    *
    * @param acceptance gives the command that accepts a run
    */
-  public JudgedSeries(Baseline series, Margins margins, Function<StoredRun, String> acceptance) {
+  public JudgedSeries(Baseline series, Margins margins, AcceptCommand acceptance) {
     this.series = series;
     this.before = series.until(series.runs().size() - 1);
     this.run = series.runs().getLast();
@@ -104,7 +103,7 @@ public final class JudgedSeries {
   /** Compares the last run with the others, even if they are too few for a verdict. */
   Comparison compared() {
     if (isJudgedAsSeries()) {
-      return SeriesComparison.of(replay, acceptance.apply(run));
+      return SeriesComparison.of(replay, acceptance.of(run));
     }
     List<StoredRun> first = List.of(replay.firstResults(before.runs().size()));
     return run.fromJmh()
@@ -123,7 +122,7 @@ public final class JudgedSeries {
           "the reference is only one run: measure its commit again to see whether it was lucky");
     }
     if (forks.outcome().compareTo(Outcome.INCONCLUSIVE) < 0 && run.failure().isEmpty()) {
-      notes.add("to accept this run as the new reference: " + acceptance.apply(run));
+      notes.add(Comparison.TO_ACCEPT + ": " + acceptance.of(run));
     }
     return forks.withNotes(notes);
   }
@@ -141,20 +140,20 @@ public final class JudgedSeries {
             || change() != null;
     String advice =
         keepsReference
-            ? "which keeps its reference unless you accept this one: " + acceptance.apply(run)
+            ? "which keeps its reference unless you accept this one: " + acceptance.of(run)
             : "whose first run may have been lucky; to insist on its speed: "
-                + acceptance.apply(before.runs().getFirst())
+                + acceptance.of(before.runs().getFirst())
                 + " --benchmark all";
     return compared().judged().stream()
         .filter(it -> it.exceedsMargin() && it.verdict() != ChangeKind.SAME)
         .findFirst()
         .map(effect ->
-            "%s is worse than the baseline (%s %s), %s"
+            "%s is worse than the baseline (%s %s)%s"
                 .formatted(
                     effect.point().variant(),
                     effect.metric(),
                     Quantities.change(effect.effectPercent()),
-                    advice));
+                    acceptance.takesAnyRun() ? ", " + advice : ""));
   }
 
   private String change() {

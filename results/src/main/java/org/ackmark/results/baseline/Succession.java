@@ -2,6 +2,7 @@ package org.ackmark.results.baseline;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,7 +15,7 @@ import org.ackmark.results.files.StoredRun;
 /**
  * Decides which baseline a run continues if its machine and profile have none. Stored runs hold no
  * host name, so a changed machine can't be told from a similar second one. The run continues the
- * most similar baseline, and the gate names every difference. Immutable.
+ * most similar baseline with its model of CPU, and the gate names every difference. Immutable.
  *
  * @param changed the parts in which the run differs from the baseline's last run
  */
@@ -36,7 +37,7 @@ record Succession(StoredRun run, Baseline baseline, Set<Part> changed) {
     return baselines.stream().map(baseline -> of(run, baseline)).min(NEAREST_FIRST);
   }
 
-  private static Succession of(StoredRun run, Baseline baseline) {
+  static Succession of(StoredRun run, Baseline baseline) {
     List<SetupChange> changes = SetupChange.between(baseline.runs().getLast(), run);
     return new Succession(
         run, baseline, changes.stream().map(SetupChange::part).collect(Collectors.toSet()));
@@ -51,8 +52,10 @@ record Succession(StoredRun run, Baseline baseline, Set<Part> changed) {
   Optional<String> obstacle() {
     if (otherMachine()) {
       return Optional.of(
-          "another machine starts a new series: both CPU and disk differ from those of "
-              + baseline.fingerprint());
+          "another machine starts a new series: %s from %s"
+              .formatted(
+                  changed.contains(Part.DISK) ? "both CPU and disk differ" : "the CPU differs",
+                  baseline.runs().getLast().environment().cpu().model()));
     }
     if (otherBenchmarks()) {
       return Optional.of(
@@ -67,7 +70,17 @@ record Succession(StoredRun run, Baseline baseline, Set<Part> changed) {
   }
 
   private boolean otherMachine() {
-    return changed.contains(Part.CPU) && changed.contains(Part.DISK);
+    return otherCpuModel() || (changed.contains(Part.CPU) && changed.contains(Part.DISK));
+  }
+
+  private boolean otherCpuModel() {
+    return !Objects.equals(
+        run.environment().cpu().model(), baseline.runs().getLast().environment().cpu().model());
+  }
+
+  /** Returns whether the run and the baseline are those of one job on a pool of runners. */
+  boolean isOtherCpuOfPool() {
+    return otherCpuModel() && !changed.contains(Part.DISK) && !otherBenchmarks() && !otherMethod();
   }
 
   private boolean otherBenchmarks() {

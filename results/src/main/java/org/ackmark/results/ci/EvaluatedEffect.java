@@ -73,13 +73,20 @@ record EvaluatedEffect(Comparison comparison, Effect effect) {
     return remark().isEmpty() ? estimate : estimate + "; " + remark();
   }
 
-  private String widened() {
+  /** Returns the slowdown that was tolerated: the margin, unless a baseline's noise is larger. */
+  double limitPercent() {
     Double limit = effect.detectablePercent();
     boolean wider =
         comparison.design() == Design.SESSIONS
             && limit != null
             && limit >= effect.marginPercent() + 0.5;
-    return wider ? "noise can hide a slowdown of up to " + Quantities.percent(limit) : null;
+    return wider ? limit : effect.marginPercent();
+  }
+
+  private String widened() {
+    return limitPercent() > effect.marginPercent()
+        ? "noise can hide a slowdown of up to " + Quantities.percent(limitPercent())
+        : null;
   }
 
   private boolean vetoed() {

@@ -111,7 +111,7 @@ public final class StepSummary {
             .number("Candidate", it -> EffectCells.value(it.effect(), it.effect().candidate()))
             .number("Change", it -> EffectCells.effect(it.effect()))
             .text("Interval", it -> EffectCells.interval(it.effect()))
-            .number("Margin", it -> Margin.range(it.effect().marginPercent()))
+            .number("Limit", it -> Margin.range(it.limitPercent()))
             .text("Remark", EvaluatedEffect::remark);
     return rows.isEmpty()
         ? List.of()
@@ -132,7 +132,15 @@ public final class StepSummary {
     notes.stream()
         .distinct()
         .limit(MAX_NOTES)
-        .forEach(note -> lines.add("- " + Markdown.escaped(note) + "\n"));
+        .forEach(note -> lines.add("- " + markdown(note) + "\n"));
     return notes.isEmpty() ? List.of() : lines;
+  }
+
+  /** A command must stay as it is typed, also for those who read the file itself. */
+  private static String markdown(String note) {
+    String[] parts = note.split(": ", 2);
+    return note.startsWith(Comparison.TO_ACCEPT) && parts[1].matches("[^`\\p{Cntrl}]+")
+        ? Markdown.escaped(parts[0]) + ": `" + parts[1] + "`"
+        : Markdown.escaped(note);
   }
 }

@@ -1,7 +1,10 @@
 package org.ackmark.results.compare;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.ackmark.results.Point;
 import org.ackmark.results.Run;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.tradeoff.RowNames;
@@ -46,6 +49,9 @@ public record Comparison(
     StoredVerdict guarantee)
     implements ComparisonBuilder.With {
   public static final SchemaVersion SCHEMA = new SchemaVersion(1, 3);
+
+  /** Begins the note that ends with a colon and the command that accepts the candidate. */
+  public static final String TO_ACCEPT = "to accept this run as the new reference";
 
   public Comparison {
     dropped = List.copyOf(dropped);
@@ -100,6 +106,19 @@ public record Comparison(
     }
     boolean failed = judged().stream().anyMatch(effect -> effect.failure() != null);
     return failed ? Outcome.FAILED : Outcome.of(verdict);
+  }
+
+  /** Returns a copy that fails, with these effects in place of its own; itself for none. */
+  public Comparison withRegressions(List<Effect> open) {
+    Map<Point, Effect> byPoint = new HashMap<>();
+    open.forEach(it -> byPoint.put(it.point(), it));
+    List<Effect> all =
+        effects.stream()
+            .map(it -> it.primary() ? byPoint.getOrDefault(it.point(), it) : it)
+            .toList();
+    return open.isEmpty()
+        ? this
+        : with().effects(all).verdict(ChangeKind.REGRESSED).noVerdict(null).build();
   }
 
   /** Returns the names of its benchmarks. */

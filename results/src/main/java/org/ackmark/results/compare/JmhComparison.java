@@ -39,8 +39,11 @@ public final class JmhComparison {
   private final JmhForks candidate;
   private final Margins margins;
   private final boolean byFile;
+  private final double confidence;
 
-  private JmhComparison(List<StoredRun> base, List<StoredRun> candidate, Margins margins) {
+  private JmhComparison(
+      List<StoredRun> base, List<StoredRun> candidate, Margins margins, double confidence) {
+    this.confidence = confidence;
     this.base = new JmhForks("base", base);
     this.candidate = new JmhForks("candidate", candidate);
     this.margins = margins.forRounding(List.of(base.getLast(), candidate.getLast()));
@@ -49,22 +52,28 @@ public final class JmhComparison {
 
   /** Compares runs, each side oldest first. Copies of a file count once. */
   public static Comparison of(List<StoredRun> base, List<StoredRun> candidate, Margins margins) {
+    return of(base, candidate, margins, Rules.STANDARD.confidence());
+  }
+
+  /** Takes the confidence of each interval, for those who look at the results more than once. */
+  static Comparison of(
+      List<StoredRun> base, List<StoredRun> candidate, Margins margins, double confidence) {
     Set<String> seen = new HashSet<>();
     List<StoredRun> candidates = candidate.stream().filter(r -> seen.add(r.identity())).toList();
     List<StoredRun> others = base.stream().filter(r -> seen.add(r.identity())).toList();
     if (others.isEmpty()) {
-      return new JmhComparison(base, candidates, margins)
+      return new JmhComparison(base, candidates, margins, confidence)
           .comparison(
               Design.TWO_RUNS, "base and candidate are the same results; specify different files");
     }
-    JmhComparison files = new JmhComparison(others, candidates, margins);
+    JmhComparison files = new JmhComparison(others, candidates, margins, confidence);
     return files.comparison(files.byFile ? Design.SESSIONS : Design.TWO_RUNS, null);
   }
 
   /** Shows the effect of a change of environment, without a verdict. */
   public static Comparison across(
       List<StoredRun> base, List<StoredRun> candidate, Margins margins) {
-    return new JmhComparison(base, candidate, margins)
+    return new JmhComparison(base, candidate, margins, Rules.STANDARD.confidence())
         .comparison(
             Design.ENVIRONMENTS,
             "environments are compared: differences are attributed to the environment, not a"
@@ -126,7 +135,7 @@ public final class JmhComparison {
         samples,
         change,
         enough
-            ? SessionSpread.effect(before, after, Rules.STANDARD.confidence())
+            ? SessionSpread.effect(before, after, confidence)
             : byFile ? Interval.unbounded() : noise.interval(point, change, before, after),
         enough
             ? SessionSpread.pValue(before, after)

@@ -47,8 +47,11 @@ public record RunLabel(String name, String day, String commit) {
     return LocalDate.ofInstant(run.startedAt(), ZoneOffset.UTC).toString();
   }
 
-  /** Returns the name with the date, because a job may give every run the same name. */
+  /** Returns the date with the commit, or else with the name, which a job may give to every run. */
   public String text() {
+    if (commit != null) {
+      return "%s (commit %.8s)".formatted(day, commit);
+    }
     return name.contains(day) ? name : name + " of " + day;
   }
 }

@@ -95,7 +95,7 @@ public final class SeriesComparison {
     if (failed > 0 && candidate.failure().isEmpty()) {
       String what =
           failed == 1 ? "what failed" : "all that failed (add --benchmark NAME to choose)";
-      notes.add("to accept this run as the new reference of " + what + ": " + acceptance);
+      notes.add(Comparison.TO_ACCEPT + " of " + what + ": " + acceptance);
     }
     return sessions.withVerdict(judged, this::secondary, notes);
   }

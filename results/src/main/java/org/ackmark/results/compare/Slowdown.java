@@ -31,15 +31,19 @@ public record Slowdown(RunLabel lastGood, RunLabel firstBad, double percent, boo
         .formatted(steps.size(), Phrases.first(MAX_NAMED, "; ", named));
   }
 
+  /** Returns this step as a later run sees it. */
+  public Slowdown known() {
+    return new Slowdown(lastGood, firstBad, percent, false);
+  }
+
   private String runs() {
     return runs(lastGood, firstBad);
   }
 
   static String runs(RunLabel lastGood, RunLabel firstBad) {
-    String commits =
-        lastGood.commit() == null || firstBad.commit() == null
-            ? ""
-            : " (commits %.8s..%.8s)".formatted(lastGood.commit(), firstBad.commit());
-    return firstBad.text() + ", after " + lastGood.text() + commits;
+    return lastGood.commit() == null || firstBad.commit() == null
+        ? firstBad.text() + ", after " + lastGood.text()
+        : "%s, after %s (commits %.8s..%.8s)"
+            .formatted(firstBad.day(), lastGood.day(), lastGood.commit(), firstBad.commit());
   }
 }

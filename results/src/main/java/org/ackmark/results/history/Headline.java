@@ -1,5 +1,6 @@
 package org.ackmark.results.history;
 
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.Predicate;
 import org.ackmark.results.Quantities;
@@ -36,7 +37,9 @@ public record Headline(History history) {
   }
 
   private String regressions(Outcome outcome) {
-    int open = history.regressions().size();
+    // The gate counts a benchmark that may be recovering as undecided.
+    long failing = count(it -> it.openSince() != null && !it.recovers());
+    long open = failing > 0 ? failing : count(it -> it.openSince() != null);
     long judged = count(Headline::isJudged);
     if (history.series().isEmpty() && outcome == Outcome.INCONCLUSIVE) {
       return Terms.INCONCLUSIVE;
@@ -65,7 +68,12 @@ public record Headline(History history) {
   }
 
   private long count(Predicate<Series> which) {
-    return history.series().stream().filter(it -> !it.removed()).filter(which).count();
+    return history.series().stream()
+        .filter(it -> !it.removed())
+        .filter(which)
+        .map(it -> Arrays.asList(it.baseline(), it.profileHash(), it.point())) // on any CPU
+        .distinct()
+        .count();
   }
 
   private static boolean isJudged(Series series) {

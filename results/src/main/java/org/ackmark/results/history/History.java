@@ -10,7 +10,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.Terms;
 import org.ackmark.results.baseline.Baselines;
-import org.ackmark.results.baseline.JudgedSeries;
+import org.ackmark.results.baseline.CpuPool;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.files.StoredRun;
@@ -50,13 +50,13 @@ public record History(
   }
 
   /** Returns the history that ends with the run which a gate has judged, stored or not. */
-  public static History of(Baselines source, JudgedSeries series, GateResult result) {
-    return HistoryReader.of(source, series, result);
+  public static History of(Baselines source, CpuPool pool, GateResult result) {
+    return HistoryReader.of(source, pool, result);
   }
 
   /** Returns a history without runs, for a gate that has read no series. */
   public static History withoutRuns(GateResult result) {
-    return new History(List.of(), List.of(), List.of(LatestRun.of(null, result)), null);
+    return new History(List.of(), List.of(), List.of(LatestRun.of(null, null, result)), null);
   }
 
   /** Returns the series that have an open regression: new ones first, then the largest. */

@@ -1,6 +1,7 @@
 package org.ackmark.results.history;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,12 +11,14 @@ import org.ackmark.results.Metric;
 import org.ackmark.results.baseline.Baseline;
 import org.ackmark.results.baseline.BaselineStore;
 import org.ackmark.results.baseline.Baselines;
+import org.ackmark.results.baseline.CpuPool;
 import org.ackmark.results.baseline.JudgedSeries;
 import org.ackmark.results.baseline.RunFolder;
 import org.ackmark.results.baseline.RunSeries;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.RunLabel;
+import org.ackmark.results.compare.Slowdown;
 import org.ackmark.results.files.StoredRun;
 
 /** Collects the judged series of a directory into a history. Not thread-safe. */
@@ -36,33 +39,65 @@ final class HistoryReader {
     HistoryReader reader = new HistoryReader(store.exists() ? store : RunFolder.skimmed(folder));
     List<Baseline> all = reader.source.series();
     for (Baseline each : all) {
-      JudgedSeries judged =
-          new JudgedSeries(
-              each, margins.apply(each.runs().getLast()), _ -> "ackmark baseline promote --accept");
-      GateResult result = RunSeries.hasEnded(each, all) ? null : judged.result();
+      CpuPool pool =
+          CpuPool.of(
+              each,
+              all,
+              margins.apply(each.runs().getLast()),
+              _ -> "ackmark baseline promote --accept");
+      GateResult result = RunSeries.hasEnded(each, all) ? null : pool.own().result();
+      List<Series> own = reader.read(pool, pool.own(), asked, result);
+      reader.series.addAll(own);
       // A series that is too young or can't be gated at all has no verdict worth showing.
       boolean hasVerdict =
           result != null
               && (result.problem() == null || each.runs().getLast().failure().isPresent());
-      reader.add(judged, asked, result, hasVerdict);
+      boolean hasLaterCpu =
+          pool.others().stream().anyMatch(it -> started(it).isAfter(started(pool.own())));
+      if (hasVerdict && !hasLaterCpu) {
+        reader.addVerdict(pool.own(), result);
+      }
     }
     return reader.history();
   }
 
-  static History of(Baselines source, JudgedSeries judged, GateResult result) {
+  private static Instant started(JudgedSeries judged) {
+    return judged.series().runs().getLast().run().startedAt();
+  }
+
+  static History of(Baselines source, CpuPool pool, GateResult result) {
     HistoryReader reader = new HistoryReader(source);
-    reader.add(judged, null, result, true);
+    reader.series.addAll(reader.read(pool, pool.own(), null, result));
+    for (JudgedSeries other : pool.others()) {
+      reader.read(pool, other, null, other.result()).stream()
+          .filter(it -> it.openSince() != null)
+          .map(it -> it.withSteps(it.steps().stream().map(Slowdown::known).toList()))
+          .forEach(reader.series::add);
+    }
+    reader.addVerdict(pool.own(), result);
     return reader.history();
   }
 
   /** Takes null as the result of a series that has ended. */
-  private void add(JudgedSeries judged, Metric asked, GateResult result, boolean hasVerdict) {
+  private List<Series> read(CpuPool pool, JudgedSeries judged, Metric asked, GateResult result) {
     List<RunLabel> labels = RunLabel.of(judged.series().runs());
     String name = source instanceof BaselineStore ? judged.series().name() : null;
-    series.addAll(new SeriesReader(judged, labels, asked, result).read(name, leftOut::add));
-    if (hasVerdict) {
-      latest.add(LatestRun.of(labels.getLast(), result));
-    }
+    return new SeriesReader(judged, labels, asked, result)
+        .read(name, leftOut::add).stream()
+            .map(it ->
+                it.openSince() != null && pool.isSettled(judged, it.point())
+                    ? it.with()
+                        .openSince(null)
+                        .steps(List.of())
+                        .notes(List.of("it was since fixed or accepted on another CPU"))
+                        .build()
+                    : it)
+            .toList();
+  }
+
+  private void addVerdict(JudgedSeries judged, GateResult result) {
+    List<StoredRun> runs = judged.series().runs();
+    latest.add(LatestRun.of(RunLabel.of(runs).getLast(), SeriesReader.cpu(runs.getLast()), result));
   }
 
   private History history() {

@@ -39,6 +39,7 @@ import org.ackmark.results.text.Phrases;
  *     widened
  * @param failure why the gate fails it for lack of results in the latest run; otherwise absent
  * @param removed whether it is no longer measured, and the gate no longer expects it
+ * @param cpu the model of the latest run's CPU; absent if that is unknown. Since 1.10
  */
 @RecordBuilder
 public record Series(
@@ -57,8 +58,12 @@ public record Series(
     List<Slowdown> steps,
     List<String> notes,
     String failure,
-    boolean removed)
+    boolean removed,
+    String cpu)
     implements SeriesBuilder.With {
+  /** The metric of {@link PairedNights}, whose series have no machine. */
+  static final String RATIO = "ratio to the accepted commit";
+
   /**
    * The minimum number of runs for change detection. With three before and three after, Student's t
    * detects a change of seven standard deviations; with two and three it needs twelve.
@@ -110,10 +115,10 @@ public record Series(
     return Phrases.joined(
         ", ",
         baseline == null || baseline.equals(BaselineGate.MAIN) ? "" : "baseline " + baseline,
-        point.jmhMode().isPresent()
+        cpu == null
             ? ""
-            : "profile %s (%s), machine %s, method %s"
-                .formatted(profileName, profileHash, fingerprint, methodVersion));
+            : "%s, profile %s (%s), machine %s, method %s"
+                .formatted(cpu, profileName, profileHash, fingerprint, methodVersion));
   }
 
   /**

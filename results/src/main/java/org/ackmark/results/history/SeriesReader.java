@@ -119,8 +119,14 @@ final class SeriesReader {
                 .flatMap(Optional::stream)
                 .toList(),
             failure,
-            ended || (!measured && failure == null)),
+            ended || (!measured && failure == null),
+            cpu(baseline.runs().getLast())),
         leftOut);
+  }
+
+  /** Returns the model of a run's CPU; null for a file of JMH. */
+  static String cpu(StoredRun run) {
+    return run.fromJmh() ? null : run.environment().cpu().model();
   }
 
   private Metric primary(Point point) {

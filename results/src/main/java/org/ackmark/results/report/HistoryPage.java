@@ -196,7 +196,7 @@ public final class HistoryPage {
         Element.of("article")
             .with("id", id)
             .with("data-points", points)
-            .add(Html.text("h3", series.title()))
+            .add(Html.text("h3", Phrases.joined(" · ", series.title(), series.cpu())))
             .add(Html.text("p", fails ? "warning" : "faint", state));
     series.notes().forEach(note -> card.add(Html.text("p", "faint", note)));
     card.add(figure(id, series, state));
@@ -239,15 +239,13 @@ public final class HistoryPage {
         Arrays.asList(
             run.run(), run.startedAt(), verdict, run.note(), run.setupChange(), run.annotations()),
         _ -> {
-          String commit = run.commit() == null ? "" : "commit %.12s".formatted(run.commit());
+          String name =
+              run.commit() == null ? "run " + run.run() : "commit %.12s".formatted(run.commit());
           String notes =
               Stream.concat(events(run), Stream.ofNullable(run.note()))
                   .distinct()
                   .collect(Collectors.joining("; "));
-          runs.add(
-              Html.text(
-                  "li",
-                  Phrases.joined(" · ", verdict, run.day(), commit, "run " + run.run(), notes)));
+          runs.add(Html.text("li", Phrases.joined(" · ", verdict, run.day(), name, notes)));
           return numbers.size();
         });
   }

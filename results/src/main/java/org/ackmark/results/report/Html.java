@@ -55,7 +55,10 @@ final class Html {
   static Element figure(double broad, BiFunction<Double, String, Element> drawing) {
     return Element.of("figure")
         .add(Element.of("div", "drawn broad").add(drawing.apply(broad, "broad")))
-        .add(Element.of("div", "drawn narrow").add(drawing.apply(NARROW, "narrow")));
+        .add(
+            Element.of("div", "drawn narrow")
+                .with("hidden", "")
+                .add(drawing.apply(NARROW, "narrow")));
   }
 
   static Element facts() {

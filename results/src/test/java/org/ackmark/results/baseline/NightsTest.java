@@ -317,7 +317,7 @@ class NightsTest {
   @Test
   void shouldNotHeadThePageOfABrokenGuaranteeWithAPass() {
     steady();
-    JudgedSeries series = gate.continuedBy(night.next(5), Margins.all(margin));
+    CpuPool series = gate.continuedBy(night.next(5), Margins.all(margin));
     GateResult speed = gate.result(series, night.now());
     assertTrue(heading(series, speed).startsWith("No open regression"));
     assertEquals(
@@ -325,7 +325,7 @@ class NightsTest {
         heading(series, speed.with(new Verdict.Failed("it lost a record"))));
   }
 
-  private String heading(JudgedSeries series, GateResult verdict) {
+  private String heading(CpuPool series, GateResult verdict) {
     return new Headline(History.of(store, series, verdict)).text();
   }
 
@@ -423,10 +423,10 @@ class NightsTest {
   @Test
   void shouldKeepTheLevelsOfMachinesApart() {
     steady();
-    night.cpu = "Xeon";
+    night.disk = "CM7";
     assertEquals(Outcome.REGRESSED, job(0.5), said);
     assertSaid("if that is another machine");
-    night.disk = "CM7";
+    night.cpu = "Xeon";
     night.kernel = "6.2";
     assertEquals(Outcome.INCONCLUSIVE, job(0.5), said);
     assertSaid("another machine starts a new series");

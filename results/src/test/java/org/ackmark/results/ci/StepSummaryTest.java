@@ -36,7 +36,7 @@ class StepSummaryTest {
 
         - profile gate, paired blocks, n=12: candidate (bbbb) against base (aaaa)
 
-        | Verdict | Point | Metric | Base | Candidate | Change | Interval | Margin | Remark |
+        | Verdict | Point | Metric | Base | Candidate | Change | Interval | Limit | Remark |
         |---|---|---|--:|--:|--:|---|--:|---|
         | REGRESSED | sync 64 callbacks | commitsPerSecond | 41,200 \
         | 33,702 | -18.2 % | -21.2 to -15.2 % | -4.8 to +5.0 % |  |

@@ -23,7 +23,7 @@ class HistoryTableTest {
     assertEquals(
         """
         group · commit · 64 callbacks · 256 B · power loss
-        profile nightly (0123456789abcdef), machine 1-fedcba9876543210, method 1
+        EPYC, profile nightly (0123456789abcdef), machine 1-fedcba9876543210, method 1
           started (UTC)     run    commitsPerSecond
           ─────────────────────────────────────────
           2026-01-31 12:00  run-0            40,000
@@ -170,7 +170,8 @@ class HistoryTableTest {
         List.of(),
         List.of(),
         null,
-        false);
+        false,
+        "EPYC");
   }
 
   private static Series with(Series series, List<Session> sessions, List<Annotation> annotations) {
@@ -190,6 +191,7 @@ class HistoryTableTest {
         List.of(),
         List.of(),
         null,
-        false);
+        false,
+        "EPYC");
   }
 }

@@ -107,7 +107,9 @@ public final class Canvas {
   }
 
   public Element path(String cssClass, SvgPath path) {
-    return add(Element.of("path", cssClass)).with("d", path.data());
+    Element drawn = add(Element.of("path", cssClass)).with("d", path.data());
+    PlainStroke.addTo(drawn, cssClass);
+    return drawn;
   }
 
   public Element text(String cssClass, double x, double y, String text) {
