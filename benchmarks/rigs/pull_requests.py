@@ -99,7 +99,7 @@ def known_flaws(repository: pathlib.Path) -> bool:
 def nights(repository: pathlib.Path) -> bool:
     """Two runs are too few for a verdict, but both must join the baseline unless they were disturbed."""
     git(repository, "switch", "-q", "main")
-    right, valid = [], 0
+    right, valid = [job(repository, "init", 0, "init")], 0
     for night in (1, 2):
         right.append(job(repository, f"night {night}", 3, "nightly"))
         observations = (repository / "ackmark-out/run/observations.jsonl").read_text()

@@ -6,6 +6,8 @@ on:
   schedule:
     - cron: "17 3 * * *"
   workflow_dispatch:
+    inputs:
+      init: {type: boolean, description: Start the baseline}
 concurrency:
   group: ackmark-gate # one disk, one measurement
   queue: max # without it this run cancels a gate that waits, and that commit is never measured
@@ -18,14 +20,17 @@ jobs:
       ARCHIVE: /opt/ackmark-1.3.0-linux-x64.tar.gz
       TARGET_DIR: /var/tmp/ackmark-data # on the disk that counts
       MAIN_BRANCH: ${{ github.event.repository.default_branch || github.ref_name }} # only its runs are stored
+      INIT: ${{ inputs.init }}
       # Add --tuned FILE for a setting of your own, or --log NAME --log-path JAR for a log of your own.
       RUN: run gate
     steps:
       - name: Unpack
+        working-directory: ${{ runner.temp }} # which the runner empties for each job
         run: |
-          rm -rf ackmark out && mkdir ackmark
+          mkdir ackmark
           tar -xzf "$ARCHIVE" -C ackmark --strip-components=1
       - name: Measure # the lock waits for the jobs of other repositories
+        working-directory: ${{ runner.temp }}
         run: |
           mkdir -p "$TARGET_DIR"
           # shellcheck disable=SC2086 # several words
@@ -36,10 +41,15 @@ jobs:
       # lowers their level. To accept a worse level, run the command that the gate prints. See
       # benchmarks/docs/baselines.md.
       - name: Verdict
+        working-directory: ${{ runner.temp }}
         run: |
           # Temporary directories get swept, so the runs that are still in one are copied.
           baselines=${XDG_STATE_HOME:-$HOME/.local/state}/ackmark/$GITHUB_REPOSITORY/watch
           former=/var/tmp/ackmark-baselines
+          if [ ! -d "$baselines" ] && [ "$INIT" != true ]; then
+            echo "::error::There is no baseline in $baselines. Restore it, or start this workflow by hand with init."
+            exit 2
+          fi
           if [ ! -d "$baselines" ] && [ "$GITHUB_REF_NAME" = "$MAIN_BRANCH" ]; then
             mkdir -p "$baselines.part"
             [ ! -w "$former" ] || cp -Rp "$former/." "$baselines.part"
@@ -56,4 +66,4 @@ jobs:
         uses: actions/upload-artifact@v7
         with:
           name: ackmark-run
-          path: out
+          path: ${{ runner.temp }}/out

@@ -1,9 +1,12 @@
-# Needs a Linux runner with the shell executor that runs nothing else meanwhile; ackmark-ci lists its settings.
+# Needs a Linux runner with the shell executor that runs nothing else meanwhile, and on it Ackmark's archive.
+# Run ackmark-init once. See benchmarks/docs/ci.md.
 # A merge request runs its code on that runner, as root if sudo allows it.
 .ackmark:
   resource_group: ackmark # one disk, one measurement
   tags: [ackmark]
   timeout: 45m
+  variables:
+    ACKMARK_HOME: /opt/ackmark-1.3.0
   artifacts:
     when: always
     paths: [ackmark-out]
@@ -17,14 +20,14 @@ ackmark-merge-request:
   variables:
     GIT_DEPTH: "0"
   script:
-    - ./ackmark-ci pull-request "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"
+    - $ACKMARK_HOME/ackmark-ci pull-request "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"
 
 ackmark-nightly:
   extends: .ackmark
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   script:
-    - ./ackmark-ci nightly
+    - $ACKMARK_HOME/ackmark-ci nightly
   allow_failure:
     exit_codes: 3 # inconclusive, as in the first runs, or if the margin is below the noise
 
@@ -35,4 +38,13 @@ ackmark-accept:
       when: manual
       allow_failure: true
   script:
-    - ./ackmark-ci accept "$CI_COMMIT_SHA"
+    - $ACKMARK_HOME/ackmark-ci accept "$CI_COMMIT_SHA"
+
+ackmark-init:
+  extends: .ackmark
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
+      when: manual
+      allow_failure: true
+  script:
+    - $ACKMARK_HOME/ackmark-ci init

@@ -8,6 +8,7 @@
       <outputDirectory/>
       <includes>
         <include>ackmark</include>
+        <include>ackmark-ci</include>
         <include>benchmarks/drivers/*</include>
       </includes>
       <fileMode>0755</fileMode>
@@ -74,8 +75,9 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <!-- Jobs of 1.3.0 find the script here. -->
     <fileSet>
-      <directory>${project.basedir}/src/main/my-log</directory>
+      <directory>${maven.multiModuleProjectDirectory}</directory>
       <outputDirectory>my-log</outputDirectory>
       <includes>
         <include>ackmark-ci</include>

@@ -1,24 +1,22 @@
-# Needs a self-hosted Linux runner that runs nothing else meanwhile; ackmark-ci lists its settings.
-# Not for a public repository: a pull request from a fork would run its code on your runner, as root if sudo allows it.
+# Put in where you get Ackmark from, and start this once by hand with "init". See benchmarks/docs/ci.md.
 name: ackmark
 on:
   pull_request:
-concurrency:
-  group: ackmark-gate # one disk, one measurement
-  queue: max
+  schedule:
+    - cron: "17 3 * * *"
+  workflow_dispatch:
+    inputs:
+      init: {type: boolean, description: Start the baseline}
 permissions:
-  contents: read
+  contents: write
 jobs:
-  gate:
-    runs-on: [self-hosted, ackmark]
-    timeout-minutes: 45
+  benchmarks:
+    runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7
+      - uses: OWNER/REPOSITORY/.github/actions/track@COMMIT
         with:
-          fetch-depth: 2 # the merge, and its first parent
-      - run: ./ackmark-ci pull-request HEAD^1
-      - if: always()
-        uses: actions/upload-artifact@v7
-        with:
-          name: ackmark
-          path: ackmark-out
+          name: my-log
+          build: '"$JAVAC" --release 25 -cp "$ACKMARK_LIB/*" -d build *.java && cp -R META-INF build'
+          log-path: build
+          init: ${{ inputs.init }}

@@ -16,12 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests how the example project's script keeps a baseline in a Git branch. Each job has a new home
- * and a new clone. Git is real, and Ackmark is a stand-in; the rig {@code nightly_jobs.py} uses the
- * real one.
+ * Tests how {@code ackmark-ci} keeps a baseline in a Git branch. Each job has a new home and a new
+ * clone. Git is real, and Ackmark is a stand-in; the rig {@code nightly_jobs.py} uses the real one.
  */
 class BaselineBranchTest {
-  private static final Path SCRIPT = Path.of("src/main/my-log/ackmark-ci").toAbsolutePath();
+  private static final Path SCRIPT = Path.of("../ackmark-ci").toAbsolutePath();
 
   @TempDir private Path folder;
   private final Map<String, String> settings = new HashMap<>();

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,18 +21,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests what the example project's script does with each exit code, using a stand-in for Ackmark.
- * The rig {@code pull_requests.py} executes it with the real one.
+ * Tests what {@code ackmark-ci} does with each exit code, using a stand-in for Ackmark. The rig
+ * {@code pull_requests.py} executes it with the real one.
  */
 class CiScriptTest {
-  private static final Path SCRIPT = Path.of("src/main/my-log/ackmark-ci").toAbsolutePath();
+  private static final Path SCRIPT = Path.of("../ackmark-ci").toAbsolutePath();
 
   @TempDir private Path folder;
   private final Map<String, String> settings = new HashMap<>();
   private TestRunner runner;
 
   @BeforeEach
-  void standIn() throws IOException {
+  void standIn() throws IOException, InterruptedException {
     runner = new TestRunner(folder, settings);
     runner.program(
         "ackmark",
@@ -41,7 +42,7 @@ class CiScriptTest {
         case $1 in
           crash) eval "${DURING_CRASH-}"; exit "${CRASH:-0}" ;;
           gate) echo "${SUMMARY-}" >out/summary.md; exit "${GATE:-0}" ;;
-          baseline) exit "${PROMOTE:-0}" ;;
+          baseline) [ -n "${PROMOTE#0}" ] || touch "$5/run.json"; exit "${PROMOTE:-0}" ;;
         esac
         """);
     runner.program("sudo", "exit 1");
@@ -50,7 +51,9 @@ class CiScriptTest {
             "ACKMARK_HOME", folder.toString(),
             "BUILD", "true",
             "DATA", "data",
-            "OUT", "out"));
+            "OUT", "out",
+            "BRANCH_NAME", "main"));
+    assertEquals(0, job("init"));
   }
 
   @ParameterizedTest
@@ -80,10 +83,57 @@ class CiScriptTest {
 
   @Test
   void shouldNotPassEveryNightOnARunnerThatKeepsNothing() throws Exception {
-    settings.put("RUNNER_ENVIRONMENT", "github-hosted");
-    assertEquals(2, job("nightly"));
-    settings.put("RUNNER_ENVIRONMENT", "self-hosted");
     assertEquals(0, job("nightly"));
+    settings.put("HOME", folder + "/next");
+    assertEquals(2, job("nightly"));
+    settings.put("BASELINES", Files.createDirectory(folder.resolve("empty-volume")).toString());
+    assertEquals(2, job("nightly"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "GIT_BRANCH=origin/main, true",
+    "CIRCLE_BRANCH=main, true",
+    "BUILD_SOURCEBRANCH=refs/heads/main, true",
+    "BUILDKITE_BRANCH=main BUILDKITE_PULL_REQUEST=false, true",
+    "ACKMARK_BRANCH=main, true",
+    "TEAMCITY_VERSION=1, false",
+    "GIT_BRANCH=origin/topic/main, false",
+    "BITBUCKET_BRANCH=faster, false",
+    "GITHUB_REF_NAME=main GITHUB_SHA=abcd, false",
+    "BUILD_SOURCEBRANCH=refs/pull/1/merge, false",
+    "BUILDKITE_BRANCH=main BUILDKITE_PULL_REQUEST=7, false",
+    "CI_COMMIT_REF_NAME=main CI_MERGE_REQUEST_IID=7, false"
+  })
+  void shouldNotGuessThatItIsOnTheMainBranch(String variables, boolean stored) throws Exception {
+    assertEquals(0, job("nightly"));
+    Files.delete(folder.resolve("calls"));
+    settings.remove("BRANCH_NAME");
+    Stream.of(variables.split(" ", -1))
+        .map(it -> it.split("=", 2))
+        .forEach(it -> settings.put(it[0], it[1]));
+    assertEquals(0, job("nightly"));
+    assertEquals(stored, promoted());
+  }
+
+  @Test
+  void shouldTouchNoFileOfOthers() throws Exception {
+    runner.program("id", "echo 1000");
+    runner.program("sudo", "shift; echo \"$*\" >>as-root; [ $1 = chown ] || exec \"$@\"");
+    settings.put("STATE_DIR", "state");
+    settings.put("DURING_CRASH", "until [ $1 = --out ]; do shift; done; mkdir -p $2");
+    List<String> others = List.of("data/db/x", "data-root/crash/x", "state/tmp/x", "mine/run/x");
+    for (String file : others) {
+      runner.program(file, "");
+    }
+    assertEquals(0, job("pull-request", "main"));
+    settings.put("OUT", "mine");
+    assertEquals(2, job("pull-request", "main"));
+
+    others.forEach(it -> assertTrue(Files.exists(folder.resolve(it)), it));
+    assertEquals(
+        List.of(folder.resolve("data/db")), DirectoryTrees.entries(folder.resolve("data")));
+    assertFalse(runner.succeeds("grep chown as-root | grep -v ' data/.ackmark-ci-1000/[^ ]*$'"));
   }
 
   @Test
@@ -133,6 +183,7 @@ class CiScriptTest {
         runner.succeeds(
             "git init -q; git remote add origin https://ci:first@example.invalid/team/orders.git"));
     settings.put("GATE", "1");
+    assertEquals(0, job("init"));
     assertEquals(1, job("nightly"));
     assertTrue(runner.succeeds("git remote set-url origin " + origin));
     settings.put("LOG", log);
@@ -158,19 +209,23 @@ class CiScriptTest {
   }
 
   @Test
-  void shouldSaveBaselinesFromASweepWhenTheFirstNightRuns() throws Exception {
+  void shouldSaveBaselinesFromASweepInTheFirstStart() throws Exception {
     settings.put("REPOSITORY", "team");
     Path former = Files.createDirectories(folder.resolve("swept/ackmark-baselines"));
     assertEquals(0, job("pull-request", "main"));
     Files.createFile(former.resolve("accepted"));
-    assertEquals(0, job("nightly"));
+    Files.createFile(former.resolve("run.json"));
+    assertEquals(2, job("nightly"), "they may be those of another repository");
+    assertEquals(0, job("init"));
     Files.move(former.resolve("accepted"), former.resolve("foreign"));
+    assertEquals(0, job("init"));
     assertEquals(0, job("nightly"));
 
     Path kept = folder.resolve("home/.local/state/ackmark/team/my-log/baselines");
-    assertTrue(calls().reversed().get(1).endsWith(kept + " --history out/history.html"));
+    assertTrue(calls().reversed().get(1).contains(kept + " --history out/history.html"));
     assertTrue(calls().getLast().endsWith("--to " + kept));
-    assertEquals(List.of(kept.resolve("accepted")), DirectoryTrees.entries(kept));
+    assertEquals(
+        List.of(kept.resolve("accepted"), kept.resolve("run.json")), DirectoryTrees.entries(kept));
   }
 
   @Test
@@ -183,14 +238,15 @@ class CiScriptTest {
     String outlive = "; exec 9<&-; kill -KILL $PPID; sleep 0.5; touch $2/late ended";
     settings.put("DURING_CRASH", write + "$2/first $TMPDIR/first" + outlive);
     assertEquals(137, job("nightly"));
-    assertEquals(List.of(), DirectoryTrees.files(folder.resolve("out")));
+    assertEquals(
+        List.of(folder.resolve("out/.ackmark-ci")), DirectoryTrees.files(folder.resolve("out")));
 
     settings.put("DURING_CRASH", "test -e ended || exit 2; " + write + "$2/second");
     assertEquals(0, job("nightly"));
     assertEquals(
         List.of(folder.resolve("out/crash/second")),
         DirectoryTrees.files(folder.resolve("out/crash")));
-    assertEquals(List.of(), DirectoryTrees.files(folder.resolve("home")));
+    assertFalse(runner.succeeds("find home data -name first -o -name late | grep ."));
   }
 
   @Test

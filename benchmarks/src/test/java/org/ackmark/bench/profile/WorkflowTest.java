@@ -19,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The workflows that users copy into their repositories. */
 class WorkflowTest {
+  private static final String ACTION = ".github/actions/track";
+
   private static String text(String name) throws IOException {
     return Files.readString(Path.of("..", "results", "ci", "ackmark-" + name + ".yml"));
   }
@@ -34,32 +36,42 @@ class WorkflowTest {
   }
 
   /** Tests execute the script, so the jobs must hold nothing else. */
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        ".github/workflows/ackmark.yml",
-        ".github/workflows/ackmark-nightly.yml",
-        ".gitlab-ci.yml"
-      })
-  void shouldOnlyCallTheScriptInTheExampleProject(String file) throws IOException {
-    JsonNode jobs = new YAMLMapper().readTree(Path.of("src/main/my-log", file).toFile());
-    List<JsonNode> commands = new ArrayList<>(jobs.findValues("run"));
+  @Test
+  void shouldOnlyCallTheScriptOnGitLab() throws IOException {
+    JsonNode jobs = new YAMLMapper().readTree(Path.of("src/main/my-log/.gitlab-ci.yml").toFile());
+    List<JsonNode> commands = new ArrayList<>();
     jobs.findValues("script").forEach(script -> script.forEach(commands::add));
     assertFalse(commands.isEmpty());
     for (JsonNode command : commands) {
       assertTrue(
           command
               .asText()
-              .matches("\\./ackmark-ci (pull-request \\S+|nightly( \\|\\| .*)?|accept \\S+|init)"),
+              .matches("\\$ACKMARK_HOME/ackmark-ci (pull-request \\S+|nightly|accept \\S+|init)"),
           command::asText);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"src/main/my-log/.github/workflows/ackmark.yml", "../results/ci/ackmark-jmh.yml"})
+  void shouldNeedOnlyOneShortWorkflowWithInputsThatTheActionHas(Path file) throws IOException {
+    JsonNode action = new YAMLMapper().readTree(Path.of("..", ACTION, "action.yml").toFile());
+    JsonNode workflow = new YAMLMapper().readTree(file.toFile());
+    JsonNode step = workflow.findParents("uses").getLast();
+    assertTrue(step.path("uses").asText().contains("/" + ACTION + "@"));
+    step.path("with")
+        .fieldNames()
+        .forEachRemaining(input -> assertTrue(action.path("inputs").has(input), input));
+    assertEquals(List.of(), workflow.findValues("run"));
+    assertTrue(Files.readAllLines(file).size() <= 25);
   }
 
   @Test
   void shouldNotNameAnOlderVersion() throws IOException {
     String name = "ackmark-" + Files.readString(Path.of("../pom.xml")).split("</?version>")[1];
     assertTrue(text("watch").contains("/opt/" + name + "-linux"), name);
-    assertTrue(Files.readString(Path.of("src/main/my-log/ackmark-ci")).contains(name + "}"), name);
+    assertTrue(Files.readString(Path.of("../ackmark-ci")).contains(name + "}"), name);
+    assertTrue(Files.readString(Path.of("src/main/my-log/.gitlab-ci.yml")).contains(name), name);
     assertTrue(Files.readString(Path.of("../wal/README.md")).contains(name + "-libraries"), name);
     assertTrue(Files.readString(Path.of("docs/install.md")).contains(name), name);
   }
@@ -91,9 +103,9 @@ class WorkflowTest {
     runner.program("ackmark/ackmark", "[ $1 = gate ] || touch \"$5/new\"");
     Files.createDirectories(folder.resolve("swept/ackmark-baselines/old"));
 
-    assertTrue(
-        runner.succeeds(
-            new YAMLMapper().readTree(text("watch")).findValuesAsText("run").getLast()));
+    String verdict = new YAMLMapper().readTree(text("watch")).findValuesAsText("run").getLast();
+    assertFalse(runner.succeeds(verdict), "there is no baseline");
+    assertTrue(runner.succeeds("INIT=true\n" + verdict));
 
     for (String run : List.of("old", "new")) {
       assertEquals(
