@@ -60,7 +60,9 @@ runs:
         if [ "$GITHUB_EVENT_NAME" = pull_request ] && [ "$(git rev-parse HEAD)" = "$GITHUB_SHA" ]; then BASE=HEAD^1; fi
         if [ -n "$BASE" ]; then exec "$ACKMARK_HOME/ackmark-ci" pull-request "$BASE"; fi
         if [ "$INIT" = true ]; then "$ACKMARK_HOME/ackmark-ci" init; fi
-        "$ACKMARK_HOME/ackmark-ci" nightly || [ $? = 3 ] # inconclusive: the next night tries again
+        code=0
+        "$ACKMARK_HOME/ackmark-ci" nightly || code=$?
+        [ $code = 3 ] || exit $code # inconclusive: the next night tries again
     - if: always()
       uses: actions/upload-artifact@v7
       with:
