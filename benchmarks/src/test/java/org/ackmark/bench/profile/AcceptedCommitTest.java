@@ -127,6 +127,14 @@ class AcceptedCommitTest {
   }
 
   @Test
+  void shouldSayThatASecondStartKeepsTheAcceptedCommit() throws Exception {
+    String hint = "./job init 2>&1 | grep -q 'ackmark-ci accept'";
+    assertFalse(runner.succeeds(hint));
+    commit("2");
+    assertTrue(runner.succeeds(hint));
+  }
+
+  @Test
   void shouldNotPassBenchmarksThatWroteNothing() throws Exception {
     settings.put("JMH", "true");
     assertEquals(2, job("pull-request HEAD"));

@@ -44,6 +44,7 @@ public final class Canvas {
         .with("viewBox", "0 0 " + SvgPath.text(width) + " " + SvgPath.text(height))
         .with("width", width)
         .with("height", height)
+        .with("overflow", "visible") // labels are wider where the style sheet is blocked
         .with("role", "img")
         .with("aria-labelledby", id + "-t " + id + "-d")
         .add(Element.of("title").with("id", id + "-t").text(title))
