@@ -1,5 +1,6 @@
 package org.ackmark.results.crash;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
@@ -38,6 +39,7 @@ import org.ackmark.results.verdict.Verdict;
  *     stop
  * @param answer the verdict on the whole test; absent in older results and in those of other
  *     commands
+ * @param covered what the tests of a program covered, each as a phrase. Since 1.10
  */
 @RecordBuilder
 public record CrashResult(
@@ -55,7 +57,8 @@ public record CrashResult(
     List<FailingState> failures,
     List<Observation> costs,
     List<String> warnings,
-    StoredVerdict answer)
+    StoredVerdict answer,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> covered)
     implements CrashResultBuilder.With {
   /**
    * The file in a run's directory. A crash run stores its one result there; a benchmark run stores
@@ -76,6 +79,7 @@ public record CrashResult(
     failures = failures == null ? List.of() : List.copyOf(failures);
     costs = costs == null ? List.of() : List.copyOf(costs);
     warnings = warnings == null ? List.of() : List.copyOf(warnings);
+    covered = covered == null ? List.of() : List.copyOf(covered);
   }
 
   /**
@@ -106,7 +110,8 @@ public record CrashResult(
         failures,
         costs,
         List.of(),
-        null);
+        null,
+        List.of());
   }
 
   /** Returns a copy with these warnings. */
@@ -153,6 +158,7 @@ public record CrashResult(
         .costs(List.of())
         .warnings(List.of())
         .answer(null)
+        .covered(List.of())
         .build();
   }
 

@@ -59,6 +59,13 @@ public final class LossTable {
   }
 
   private Document table() {
+    if (!result.covered().isEmpty() && result.rows().stream().noneMatch(CrashRow::fails)) {
+      text.paragraph("Covered: " + String.join("; ", result.covered()) + ".")
+          .paragraph(
+              "Not covered: a missing sync of a new file's directory, which ext4 hides%s."
+                  .formatted(result.hasCheck() ? "; running the command again after a crash" : ""))
+          .space();
+    }
     if (result.hasCheck()) {
       return text.table(CheckTable.of(result)).apart(controls());
     }

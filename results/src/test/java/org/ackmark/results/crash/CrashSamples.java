@@ -187,7 +187,8 @@ public final class CrashSamples {
         result.failures(),
         List.of(costs),
         result.warnings(),
-        result.answer());
+        result.answer(),
+        result.covered());
   }
 
   /** A result with those rows, and controls for ext4 as they should be. */

@@ -138,7 +138,12 @@ record CommandProtocol(Driver driver) implements Protocol {
 
   private DriverCallResult check(Path directory, boolean done) throws IOException {
     return new DriverCalls(driver, directory)
-        .check(call(CHECK, directory, commands().check(), done));
+        .check(call(CHECK, directory, commands().check(), done), CallGate.OPEN);
+  }
+
+  @Override
+  public List<String> checkCall(Path directory) {
+    return call(CHECK, directory, commands().check(), true);
   }
 
   @Override

@@ -223,6 +223,15 @@ public record Driver(
     }
   }
 
+  /**
+   * Recovers the files of a crash, and returns their values by key; empty if that fails. Not for a
+   * command.
+   */
+  public Optional<Map<String, String>> recover(Path directory) throws IOException {
+    CheckedContent content = new KeyProtocol(this).check(directory);
+    return Optional.of(content.values()).filter(_ -> content.failure().isEmpty());
+  }
+
   /** Recovers the files of a crash at {@code atNs}, and compares them with the history. */
   public StateVerdict judge(Path directory, OperationHistory history, long atNs)
       throws IOException {

@@ -39,15 +39,19 @@ record DriverCalls(Driver driver, Path directory) {
     }
   }
 
-  /** Starts a call. The listener receives the lines of its standard output. */
+  /** Starts a run. The listener receives the lines of its standard output, and their times. */
   DriverProcess start(List<String> call, CallGate gate, ObjLongConsumer<String> listener)
       throws IOException {
+    return DriverProcess.start(asUser(call), driver.isolation(), gate, /* timed= */ true, listener);
+  }
+
+  private List<String> asUser(List<String> call) {
     List<String> words = new ArrayList<>();
     if (!driver.user().isEmpty()) {
       words.addAll(List.of("sh", "-c", AS_USER, driver.user()));
     }
     words.addAll(call);
-    return DriverProcess.start(words, driver.isolation(), gate, listener);
+    return words;
   }
 
   /**
@@ -58,7 +62,7 @@ record DriverCalls(Driver driver, Path directory) {
    */
   DriverCallResult prepare(String name, List<String> call)
       throws IOException, InterruptedException {
-    DriverCallResult ended = finish(call, PREPARE_NS, /* fixed= */ false);
+    DriverCallResult ended = finish(call, CallGate.OPEN, PREPARE_NS, /* fixed= */ false);
     if (ended.late()) {
       throw new UsageException(name + " made no progress for 10 minutes");
     }
@@ -66,12 +70,12 @@ record DriverCalls(Driver driver, Path directory) {
   }
 
   /** Makes the call that recovers the files, and blocks until it has ended or its time is over. */
-  DriverCallResult check(List<String> call) throws IOException {
+  DriverCallResult check(List<String> call, CallGate gate) throws IOException {
     try {
       DriverCallResult ended =
           driver.recoveryNs() == Driver.UNLESS_HUNG
-              ? finish(call, HangTimer.LIMIT_NS, /* fixed= */ false)
-              : finish(call, driver.recoveryNs(), /* fixed= */ true);
+              ? finish(call, gate, HangTimer.LIMIT_NS, /* fixed= */ false)
+              : finish(call, gate, driver.recoveryNs(), /* fixed= */ true);
       if (ExitHook.isJvmEnding()) { // which kills the driver, too
         throw new InterruptedIOException(
             "Ackmark was shut down during the driver's recovery check");
@@ -85,11 +89,17 @@ record DriverCalls(Driver driver, Path directory) {
     }
   }
 
-  private DriverCallResult finish(List<String> call, long limitNs, boolean fixed)
+  private DriverCallResult finish(List<String> call, CallGate gate, long limitNs, boolean fixed)
       throws IOException, InterruptedException {
     List<String> lines = new ArrayList<>();
     long startNs = System.nanoTime();
-    try (DriverProcess process = start(call, CallGate.OPEN, (line, ns) -> lines.add(line))) {
+    try (DriverProcess process =
+        DriverProcess.start(
+            asUser(call),
+            driver.isolation(),
+            gate,
+            /* timed= */ false,
+            (line, _) -> lines.add(line))) {
       boolean ended = fixed ? process.await(limitNs) : process.awaitUnlessHung(limitNs, directory);
       long tookNs = ended ? System.nanoTime() - startNs : limitNs;
       String saidInTime = process.said(directory); // the kill makes unshare and shells complain

@@ -3,6 +3,7 @@ package org.ackmark.bench.crash.driver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +19,13 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.WakeUpDelay;
 import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.DirectoryTrees;
+import org.ackmark.bench.process.Tool;
+import org.ackmark.bench.process.ToolException;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.crash.FailingStateBuilder;
 import org.ackmark.results.verdict.Gap;
+import org.apache.commons.io.function.IOSupplier;
 
 /**
  * Tests whether a user's program survives process crashes. Repeatedly kills the program in a real
@@ -36,6 +40,7 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
   private static final int MAX_OPERATIONS = 200; // before a kill
   private static final long MAX_NS = 500_000_000; // from the first acknowledgement to the kill
   private static final int MAX_FAILURES = 3;
+  private static final Duration COPY_TIMEOUT = Duration.ofMinutes(10);
   private static final int GROWTH = 16; // a span grows by this part of itself
 
   @Override
@@ -56,7 +61,8 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
 
   /** Provides the files for one run after another, and checks them. Not thread-safe. */
   private interface Kills {
-    StateVerdict after(Kill kill) throws IOException, InterruptedException;
+    /** Makes a run, and returns the check of the files that it has left. */
+    IOSupplier<StateVerdict> after(Kill kill) throws IOException, InterruptedException;
 
     Kill atRandom(SplittableRandom random);
 
@@ -88,7 +94,15 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
             if (stepped) {
               kills.startOver(); // so that every stepped run makes the same steps
             }
-            StateVerdict verdict = kills.after(stepped ? steps::next : kills.atRandom(random));
+            Confirmation confirmation = rehearsed.confirmation();
+            Optional<StateVerdict> confirmed =
+                confirmed(
+                    kills.after(stepped ? steps::next : kills.atRandom(random)), confirmation);
+            if (confirmed.isEmpty()) {
+              loop.stop(confirmation.gap().orElseThrow());
+              return;
+            }
+            StateVerdict verdict = confirmed.get();
             tally.addRun();
             tally.add(random.nextLong(), verdict);
             loop.note(verdict, driver.log(), CrashClass.KILL);
@@ -105,11 +119,39 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
               ? Optional.of(StateBudget.OUT_OF_TIME)
               : steps.gap();
     } finally { // an interrupted run keeps its findings
-      if (tally.tried() > 0) {
+      if (tally.tried() > 0 || loop.isOver()) {
         notes.add(loop.row(driver.log(), CrashClass.KILL, fileSystem, tally).lacking(gap));
       }
       failures.forEach(notes::add);
       rehearsed.limit().ifPresent(notes::warn);
+    }
+  }
+
+  /** Keeps a copy of the files for further checks, because a check may repair them. */
+  private Optional<StateVerdict> confirmed(
+      IOSupplier<StateVerdict> check, Confirmation confirmation) throws IOException {
+    Path copy = folder.resolveSibling(folder.getFileName() + "-killed");
+    try {
+      boolean copied = copy(folder, copy);
+      StateVerdict first = check.get();
+      return confirmation.confirm(
+          first,
+          CrashClass.KILL,
+          /* wasAlone= */ true,
+          () -> copied && copy(copy, folder) ? check.get() : first);
+    } finally {
+      DirectoryTrees.delete(copy);
+    }
+  }
+
+  /** Returns false if that fails, as for an unreadable file or a full disk. */
+  private static boolean copy(Path from, Path to) throws IOException {
+    DirectoryTrees.delete(to);
+    try {
+      Tool.of(List.of("cp", "-a", "--", from.toString(), to.toString()), COPY_TIMEOUT).runAsIo();
+      return true;
+    } catch (ToolException e) {
+      return false;
     }
   }
 
@@ -133,7 +175,7 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
     }
 
     @Override
-    public StateVerdict after(Kill kill) throws IOException, InterruptedException {
+    public IOSupplier<StateVerdict> after(Kill kill) throws IOException, InterruptedException {
       files = files == null ? begin(named) : files;
       Driver driver = files.driver();
       OperationHistory history = new OperationHistory(files.held());
@@ -143,10 +185,12 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
         delays = late.delays();
       }
       long killedNs = System.nanoTime();
-      CheckedContent content = new KeyProtocol(driver).check(folder);
-      StateVerdict verdict = history.judge(content, killedNs, driver.promise());
-      files = verdict.isIntact() ? new Driver.Prepared(driver, content.values()) : null;
-      return delays.qualify(verdict, history.acknowledgements(), killedNs);
+      return () -> {
+        CheckedContent content = new KeyProtocol(driver).check(folder);
+        StateVerdict verdict = history.judge(content, killedNs, driver.promise());
+        files = verdict.isIntact() ? new Driver.Prepared(driver, content.values()) : null;
+        return delays.qualify(verdict, history.acknowledgements(), killedNs);
+      };
     }
 
     @Override
@@ -168,10 +212,11 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
     }
 
     @Override
-    public StateVerdict after(Kill kill) throws IOException, InterruptedException {
+    public IOSupplier<StateVerdict> after(Kill kill) throws IOException, InterruptedException {
       OperationHistory history = new OperationHistory(begin(driver).held());
       kill.run(history);
-      return driver.judge(folder, history, System.nanoTime());
+      long killedNs = System.nanoTime();
+      return () -> driver.judge(folder, history, killedNs);
     }
 
     @Override

@@ -38,13 +38,15 @@ final class DriverProcess implements AutoCloseable {
   private final AtomicLong emptyPolls = new AtomicLong(); // of its standard error
   private volatile RuntimeException broken; // the listener's exception; null if there is none
 
-  private DriverProcess(Process process, ObjLongConsumer<String> listener) {
+  private DriverProcess(Process process, boolean timed, ObjLongConsumer<String> listener) {
     this.process = process;
     this.lines =
-        new TimedLines((line, ns) -> {
-          listener.accept(line, ns);
-          progress.add(line);
-        });
+        new TimedLines(
+            timed,
+            (line, ns) -> {
+              listener.accept(line, ns);
+              progress.add(line);
+            });
     this.output = Thread.ofPlatform().daemon().name("driver-output").start(this::readOutput);
     this.errors = Thread.ofPlatform().daemon().name("driver-errors").start(this::readErrors);
   }
@@ -52,14 +54,19 @@ final class DriverProcess implements AutoCloseable {
   /**
    * Starts a command.
    *
+   * @param timed whether the times of its lines matter, so that it must not buffer them
    * @param listener receives the lines of its standard output; an exception from it ends the call
    */
   static DriverProcess start(
-      List<String> command, Isolation isolation, CallGate gate, ObjLongConsumer<String> listener)
+      List<String> command,
+      Isolation isolation,
+      CallGate gate,
+      boolean timed,
+      ObjLongConsumer<String> listener)
       throws IOException {
     List<String> words = new ArrayList<>(isolation.prefix());
     words.addAll(command);
-    return new DriverProcess(gate.start(new ProcessBuilder(words)), listener);
+    return new DriverProcess(gate.start(new ProcessBuilder(words)), timed, listener);
   }
 
   private void readOutput() {

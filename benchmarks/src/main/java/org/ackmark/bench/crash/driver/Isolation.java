@@ -12,18 +12,25 @@ enum Isolation {
   /** A PID, an IPC and a network namespace. This needs root. */
   FULL("--pid --ipc --net"),
   /** A PID and an IPC namespace of an unprivileged user. The network is shared with the machine. */
-  PROCESSES("--user --map-current-user --pid --ipc"),
+  PROCESSES("--user --map-current-user --keep-caps --pid --ipc"),
   /** No namespaces, because the kernel or a container refuses them. */
   NONE("");
 
   /**
    * The first process of the namespace; when it ends, the kernel kills all others. It ends with the
    * driver, and when its standard input ends, which means that this JVM has ended.
+   *
+   * <p>Each namespace would give the driver the same process number, so that it would find itself
+   * in a stale lock file. The numbers therefore go on from that of this process on the host, or
+   * else some are used up.
    */
   private static final String FIRST_PROCESS =
       """
       trap 'exit 143' TERM
       ip link set lo up 2>/dev/null || ifconfig lo up 2>/dev/null
+      read -r host _ </proc/self/stat
+      { echo "$host" >/proc/sys/kernel/ns_last_pid; } 2>/dev/null ||
+        for _ in $(seq $((host % 199))); do (:); done
       exec 3<&0
       (read -r _ <&3; kill $$) >/dev/null 2>&1 &
       "$@" </dev/null 3<&- &
@@ -48,6 +55,7 @@ enum Isolation {
       return true;
     }
     List<String> command = new ArrayList<>(unshare());
+    command.addAll(withoutCapabilities());
     command.add("true");
     try {
       Tool.of(command, TRIAL_TIMEOUT).runAsIo();
@@ -70,7 +78,15 @@ enum Isolation {
     }
     List<String> words = unshare();
     words.addAll(List.of("sh", "-c", FIRST_PROCESS, "first"));
+    words.addAll(withoutCapabilities());
     return words;
+  }
+
+  /** Only the first process needs those of the user namespace. */
+  private List<String> withoutCapabilities() {
+    return this == PROCESSES
+        ? List.of("setpriv", "--ambient-caps=-all", "--inh-caps=-all", "--")
+        : List.of();
   }
 
   /** Returns what is missing, in one sentence; empty if nothing is. */

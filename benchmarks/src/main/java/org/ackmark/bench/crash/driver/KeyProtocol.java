@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.results.text.Shell;
 
 /**
@@ -35,7 +36,7 @@ record KeyProtocol(Driver driver) implements Protocol {
           ScriptFlaws.of(driver.command())
               .orElseGet(() -> "the driver's prepare step " + prepare.ending()));
     }
-    DriverCallResult check = calls.check(call("check", directory));
+    DriverCallResult check = calls.check(checkCall(directory), CallGate.OPEN);
     CheckedContent content = CheckedContent.of(check, false);
     if (content.failure().isPresent()) {
       throw new UsageException(
@@ -44,6 +45,7 @@ record KeyProtocol(Driver driver) implements Protocol {
                   "the driver's check step fails even without a crash: "
                       + content.failure().get()));
     }
+    content.requireProtocol();
     return new Driver.Prepared(driver.withExitCodeCounts(check.succeeded()), content.values());
   }
 
@@ -56,6 +58,11 @@ record KeyProtocol(Driver driver) implements Protocol {
   @Override
   public List<String> run(Path directory) {
     return call("run", directory);
+  }
+
+  @Override
+  public List<String> checkCall(Path directory) {
+    return call("check", directory);
   }
 
   @Override
@@ -102,7 +109,8 @@ record KeyProtocol(Driver driver) implements Protocol {
 
   /** Recovers the files in a directory, and returns their content or the failure. */
   CheckedContent check(Path directory) throws IOException {
-    DriverCallResult check = new DriverCalls(driver, directory).check(call("check", directory));
+    DriverCallResult check =
+        new DriverCalls(driver, directory).check(checkCall(directory), CallGate.OPEN);
     return CheckedContent.of(check, driver.exitCodeCounts());
   }
 }

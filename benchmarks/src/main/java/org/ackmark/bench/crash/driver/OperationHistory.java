@@ -199,10 +199,19 @@ public final class OperationHistory {
     return Bisection.first(0, acks.size(), i -> acks.get(i).atNs() - atNs > 0);
   }
 
-  /** Compares the content after a crash with the acknowledgements before it. */
+  /**
+   * Compares the content after a crash with the acknowledgements before it.
+   *
+   * @throws UsageException if nothing is wrong but a line outside the protocol
+   */
   synchronized StateVerdict judge(CheckedContent found, long atNs, DriverGuarantee promise) {
-    return found.failure().isPresent()
-        ? new StateVerdict(found.refusal(), acknowledged(atNs))
-        : new ContentChecker(versions, found, begun).judge(atNs, acknowledged(atNs), promise);
+    StateVerdict verdict =
+        found.failure().isPresent()
+            ? new StateVerdict(found.refusal(), acknowledged(atNs))
+            : new ContentChecker(versions, found, begun).judge(atNs, acknowledged(atNs), promise);
+    if (verdict.isIntact()) {
+      found.requireProtocol();
+    }
+    return verdict;
   }
 }

@@ -22,6 +22,9 @@ sealed interface Protocol permits KeyProtocol, CommandProtocol {
   /** Returns the command line of a run, which prints the lines of an {@link OperationHistory}. */
   List<String> run(Path directory);
 
+  /** Returns the command line of a check after a complete run. */
+  List<String> checkCall(Path directory);
+
   RunLength lengthBeforePowerCut();
 
   /** Returns the error for a run that ended by itself with an exit code other than 0. */

@@ -17,7 +17,8 @@ import org.ackmark.results.verdict.Gap;
  * @param ends whether it is a command that ended by itself
  * @param needsRing whether it has failed without io_uring, which later runs may therefore use
  */
-public record RehearsedDriver(Driver driver, boolean ends, AtomicBoolean needsRing) {
+public record RehearsedDriver(
+    Driver driver, boolean ends, AtomicBoolean needsRing, Confirmation confirmation) {
   /** How often a stepped run is tried: a signal may fail a paused call, but hardly in every run. */
   public static final int ATTEMPTS = 3;
 
@@ -31,7 +32,16 @@ public record RehearsedDriver(Driver driver, boolean ends, AtomicBoolean needsRi
   private static final int REPETITIONS_IF_ENDLESS = 2;
 
   public RehearsedDriver(Driver driver, boolean ends) {
-    this(driver, ends, new AtomicBoolean());
+    this(driver, ends, new AtomicBoolean(), new Confirmation(driver.log()));
+  }
+
+  /** Returns the same driver with runs of at most this many operations. */
+  public RehearsedDriver ofAtMost(int operations) {
+    return new RehearsedDriver(
+        driver.withOperations(Math.min(operations, driver.operations())),
+        ends,
+        needsRing,
+        confirmation);
   }
 
   /** Returns a new choice of steps. */

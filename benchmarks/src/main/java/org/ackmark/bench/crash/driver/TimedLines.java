@@ -24,15 +24,17 @@ final class TimedLines {
       "print(..., flush=True) in Python, fflush(stdout) in C, $| = 1 in Perl; stdbuf -oL helps some"
           + " programs that can't be changed";
 
+  private final boolean timed;
   private final ObjLongConsumer<String> listener;
   private final StringBuilder part = new StringBuilder(); // the incomplete last line
   private volatile boolean partFillsBuffer; // whether it ended where a buffer may have been full
 
   /**
    * Creates a reader that passes each complete line to the listener, with the time at which its end
-   * was read.
+   * was read. Unless {@code timed}, the program may buffer its lines.
    */
-  TimedLines(ObjLongConsumer<String> listener) {
+  TimedLines(boolean timed, ObjLongConsumer<String> listener) {
+    this.timed = timed;
     this.listener = listener;
   }
 
@@ -57,7 +59,7 @@ final class TimedLines {
     int start = 0;
     for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
       part.append(text, start, end);
-      if (partFillsBuffer && part.length() < BUFFER_BYTES) {
+      if (timed && partFillsBuffer && part.length() < BUFFER_BYTES) {
         throw new UsageException(
             "the driver buffers its output, so acknowledgement times cannot be determined; flush"
                 + " after each line: "

@@ -42,6 +42,7 @@ public final class CrashNotes {
   private final List<FailingState> failures = new ArrayList<>();
   private final List<Observation> costs = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<String> covered = new LinkedHashSet<>();
 
   private record Cell(String log, CrashClass crashClass, String fileSystem) {}
 
@@ -167,6 +168,18 @@ public final class CrashNotes {
     }
   }
 
+  /** Adds a phrase for what the test of a program covers, unless it is there already. */
+  public synchronized void cover(String phrase) {
+    covered.add(phrase);
+  }
+
+  /** Adds such a phrase with its first ending only. */
+  public synchronized void coverOnce(String start, String ending) {
+    if (covered.stream().noneMatch(it -> it.startsWith(start))) {
+      cover(start + ending);
+    }
+  }
+
   /** Adds the cost of a subject's commits on the real disk. */
   public synchronized void add(Observation cost) {
     costs.add(cost);
@@ -183,6 +196,14 @@ public final class CrashNotes {
 
   public synchronized List<FailingState> failures() {
     return List.copyOf(failures);
+  }
+
+  public synchronized List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  public synchronized List<String> covered() {
+    return List.copyOf(covered);
   }
 
   /** Returns all findings as the result of a run on this kernel. */
@@ -210,6 +231,7 @@ public final class CrashNotes {
     String release = kernel.name() + " " + kernel.release();
     return CrashResult.of(
             run, release, endedAt, Parameters.none(), shownRows, controls, shownFailures, costs)
-        .with(List.copyOf(warnings));
+        .with(warnings())
+        .withCovered(covered());
   }
 }

@@ -61,6 +61,11 @@ public record StateVerdict(
     return new StateVerdict(found, ackedLsn, loss, oldestLost, other);
   }
 
+  /** Returns a copy with another {@link #text}. */
+  public StateVerdict saying(String text) {
+    return new StateVerdict(found.withDetail(text), ackedLsn, loss, oldestLost, uncertainty);
+  }
+
   /** Returns whether the log has no fault and holds every acknowledged record. */
   public boolean isIntact() {
     return found.valid() && loss.records == 0;

@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.bench.crash.driver.Confirmation;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.Symptom;
@@ -41,6 +42,11 @@ interface CrashableRun {
 
   /** Recovers the files that a crash left, and compares them with what was acknowledged. */
   StateVerdict judge(CrashState state, Path directory) throws IOException;
+
+  /** Returns what confirms the failures of a program; empty for a log. */
+  default Optional<Confirmation> confirming() {
+    return Optional.empty();
+  }
 
   /** Returns the verdict on a state whose file system can't be mounted. */
   StateVerdict refused(CrashState state, RecoveryFinding why);

@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.ackmark.bench.crash.driver.Confirmation;
 import org.ackmark.bench.crash.driver.RehearsedDriver;
 import org.ackmark.bench.crash.killed.SmallDiskException;
 import org.ackmark.bench.crash.lab.CrashLoop;
@@ -182,6 +183,11 @@ final class DiskFaultTrial {
       Optional<StateVerdict> verdict = judge(run, state);
       if (verdict.isEmpty()) {
         return uncounted("the file system itself was damaged");
+      }
+      verdict = harness.lanes().confirmed(run, state, verdict.get(), /* wasAlone= */ true);
+      if (verdict.isEmpty()) {
+        run.confirming().flatMap(Confirmation::gap).ifPresent(loop::stop);
+        return uncounted("the check was unreliable");
       }
       states.add(new Judged(run, state, verdict.get(), story.get()));
     }

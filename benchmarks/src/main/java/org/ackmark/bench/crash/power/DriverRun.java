@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ackmark.bench.crash.cause.CauseAnalysis;
+import org.ackmark.bench.crash.driver.Confirmation;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.OperationHistory;
 import org.ackmark.bench.crash.lab.Delays;
@@ -28,6 +30,7 @@ import org.ackmark.results.crash.Diagnosis;
  * @param delays when Ackmark was delayed during the run
  * @param calls the driver's system calls on files in the test directory, including calls made
  *     shortly after the simulated power loss
+ * @param continues whether it began with the files that its check had recovered from a crash
  */
 @RecordBuilder
 record DriverRun(
@@ -37,9 +40,14 @@ record DriverRun(
     OperationHistory history,
     Delays delays,
     BlockTrace trace,
-    RecordedCalls calls)
+    RecordedCalls calls,
+    Confirmation confirmation,
+    boolean continues)
     implements CrashableRun, DriverRunBuilder.With {
   private static final long MAX_KEPT_BYTES = 256 << 20; // before it is compressed
+  private static final String AFTER_A_CRASH =
+      "the program had recovered from a first crash, and failed only after it went on writing; see"
+          + " whether it writes behind a torn record, instead of removing that";
   private static final long PATIENCE_NS = 4_000_000_000L;
 
   @Override
@@ -62,7 +70,16 @@ record DriverRun(
   public StateVerdict judge(CrashState state, Path directory) throws IOException {
     Optional<StoredTruncation> stored = StoredTruncation.of(state, trace, calls.list());
     long atNs = stored.isPresent() ? stored.get().applyTo(directory) : trace.atNs(state.cut());
-    return delays.qualify(driver.judge(directory, history, atNs), history.acknowledgements(), atNs);
+    StateVerdict verdict = driver.judge(directory, history, atNs);
+    if (continues && !verdict.isIntact()) {
+      verdict = verdict.saying("in the run after an earlier crash, " + verdict.text());
+    }
+    return delays.qualify(verdict, history.acknowledgements(), atNs);
+  }
+
+  @Override
+  public Optional<Confirmation> confirming() {
+    return Optional.of(confirmation);
   }
 
   @Override
@@ -85,9 +102,13 @@ record DriverRun(
     Driver hasty = driver.recoveringWithin(PATIENCE_NS + 2 * usualNs);
     DriverRun run = withDriver(hasty);
     Optional<StoredTruncation> stored = StoredTruncation.of(state, trace, calls.list());
-    return stored.isPresent()
-        ? stored.get().diagnosis()
-        : CauseAnalysis.of(new LaneCrash(run, state, lane), verdict, calls, history.lines());
+    Diagnosis why =
+        stored.isPresent()
+            ? stored.get().diagnosis()
+            : CauseAnalysis.of(new LaneCrash(run, state, lane), verdict, calls, history.lines());
+    return continues && why.proved().isEmpty()
+        ? new Diagnosis(List.of(), why.droppedByFile(), why.timeline(), AFTER_A_CRASH)
+        : why;
   }
 
   @Override
@@ -105,6 +126,22 @@ record DriverRun(
     return FuaCrashes.warning(this, lane)
         .or(this::unpaused)
         .or(() -> Optional.of(calls.gaps()).filter(gaps -> !gaps.isEmpty()));
+  }
+
+  /** Returns the files that the run changed; empty if its calls were not traced. */
+  List<String> changedFiles() {
+    return calls.list().stream()
+        .filter(call -> !call.failed())
+        .flatMap(call ->
+            switch (call.kind()) {
+              case RENAME, LINK -> Stream.of(call.newPath());
+              case CREATE, TRUNCATE, WRITE, ALLOCATE, SYMLINK, UNLINK, MKDIR, RMDIR, MAP ->
+                  Stream.of(call.path());
+              default -> Stream.empty();
+            })
+        .filter(path -> !path.isEmpty() && !path.startsWith("/"))
+        .distinct()
+        .toList();
   }
 
   private Optional<String> unpaused() {
@@ -126,7 +163,14 @@ record DriverRun(
           .formatted(driver.again(state.crashClass()), testedFs.type().text(), size);
     }
     Printed printed =
-        new Printed(driver, held, history.lines(), delays.untimedNs(), delays.intervals(), calls);
+        new Printed(
+            driver,
+            held,
+            history.lines(),
+            delays.untimedNs(),
+            delays.intervals(),
+            calls,
+            continues);
     new Reproducer(
             new Reproducer.Note(
                 testedFs.type(), testedFs.mountOptions(), state, verdict.text(), printed),
@@ -139,7 +183,7 @@ record DriverRun(
    * A driver and its output, which a saved state stores as JSON beside the block trace.
    *
    * @param lateNs the delay whose time is unknown; older versions stored no other
-   * @param calls absent from the states of older versions
+   * @param calls absent from the states of older versions, as is {@code continues}
    */
   record Printed(
       Driver driver,
@@ -147,8 +191,10 @@ record DriverRun(
       List<OperationHistory.Line> lines,
       long lateNs,
       List<Delays.Interval> delays,
-      RecordedCalls calls) {
+      RecordedCalls calls,
+      Boolean continues) {
     Printed {
+      continues = continues != null && continues;
       delays = delays == null ? List.of() : delays;
       calls =
           calls == null
@@ -164,11 +210,13 @@ record DriverRun(
           OperationHistory.of(held, lines),
           new Delays(delays, lateNs),
           trace,
-          calls);
+          calls,
+          new Confirmation(driver.log()),
+          continues);
     }
 
     Printed by(Driver other) {
-      return new Printed(other, held, lines, lateNs, delays, calls);
+      return new Printed(other, held, lines, lateNs, delays, calls, continues);
     }
   }
 }

@@ -47,22 +47,53 @@ record DriverRuns(
     TestedFileSystem prepared =
         changed(
             harness.testedFs(),
-            harness.folder().resolve("prepared"),
+            harness,
             directory -> {
               made.set(driver.prepare(directory));
               files.set(DirectoryListing.of(directory));
             });
-    Path copy = harness.folder().resolve("rehearsed");
     RehearsedDriver rehearsed =
-        made.get().driver().rehearse(action -> changed(prepared, copy, action));
+        made.get().driver().rehearse(action -> changed(prepared, harness, action));
     return new DriverRuns(
         rehearsed, harness, prepared, files.get(), made.get().held(), new AtomicInteger());
   }
 
+  /** Returns the same runs with at most this many operations each. */
+  DriverRuns ofAtMost(int operations) {
+    return new DriverRuns(
+        rehearsed.ofAtMost(operations), harness, prepared, preparedFiles, held, recorded);
+  }
+
+  /**
+   * Returns runs that begin with what the driver's check recovers from a crash. Empty if that
+   * fails, or if the file system itself is damaged.
+   */
+  Optional<DriverRuns> after(DriverRun run, CrashState state)
+      throws IOException, InterruptedException {
+    TracePlayer player = new TracePlayer(run.trace());
+    if (harness.lanes().first().isDamaged(player.image(state))) {
+      return Optional.empty();
+    }
+    AtomicReference<Optional<Map<String, String>>> values = new AtomicReference<>();
+    AtomicReference<DirectoryListing> files = new AtomicReference<>();
+    TestedFileSystem recovered =
+        changed(
+            prepared.holding(player.image(state)),
+            harness,
+            directory -> {
+              values.set(driver().recover(directory));
+              files.set(DirectoryListing.of(directory));
+            });
+    return values
+        .get()
+        .map(kept -> new DriverRuns(rehearsed, harness, recovered, files.get(), kept, recorded));
+  }
+
   /** Returns a copy of a file system after a call of the driver in its test directory. */
   private static TestedFileSystem changed(
-      TestedFileSystem before, Path folder, Tasks.Action<Path> call)
+      TestedFileSystem before, PowerHarness harness, Tasks.Action<Path> call)
       throws IOException, InterruptedException {
+    Path folder = Recorder.mountPoint(harness.folder()); // a program may store its path
     Path directory = folder.resolve(TestedFileSystem.DIRECTORY);
     return before.changed(folder, _ -> explained(directory, () -> call.on(directory)));
   }
@@ -152,7 +183,16 @@ record DriverRuns(
         };
     try (WakeUpDelay late = new WakeUpDelay()) {
       BlockTrace trace = harness.recorder().record(prepared, recordedWork);
-      return new DriverRun(driver(), prepared, held, history, late.delays(), trace, calls.get());
+      return new DriverRun(
+          driver(),
+          prepared,
+          held,
+          history,
+          late.delays(),
+          trace,
+          calls.get(),
+          rehearsed.confirmation(),
+          /* continues= */ false);
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import org.ackmark.bench.crash.driver.Confirmation;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
 import org.ackmark.bench.crash.lab.CrashLoop;
 import org.ackmark.bench.crash.lab.CrashNotes;
@@ -115,7 +116,7 @@ final class PowerTally {
   /** Checks states of the current run until there are enough. */
   void check(CrashableRun run, List<StateSelection.Chosen> states, BooleanSupplier enough)
       throws IOException, InterruptedException {
-    lanes.judge(
+    judge(
         run,
         allowed(run, states),
         () -> loop.isOver() || enough.getAsBoolean(),
@@ -135,7 +136,7 @@ final class PowerTally {
     boolean counts =
         worst().isTelling(); // these states drop no write, and must not replace those that do
     beginRun();
-    lanes.judge(
+    judge(
         run,
         StateSelection.these(run.trace(), stepped.states()),
         () -> isSettled() || overdue.getAsBoolean(),
@@ -158,7 +159,7 @@ final class PowerTally {
    */
   void checkUncounted(CrashableRun run) throws IOException, InterruptedException {
     rows.values().forEach(CrashTally::addUncountedRun);
-    lanes.judge(
+    judge(
         run,
         allowed(run, StateSelection.these(run.trace(), run.suspicious())),
         () -> false,
@@ -167,6 +168,33 @@ final class PowerTally {
           note(run, chosen.state(), verdict, lane);
           countAsPowerLoss(run, chosen.state(), verdict);
         });
+  }
+
+  /** Counts only the states that break the guarantee: this run would distort the size of a loss. */
+  void checkGuarantee(CrashableRun run, List<CrashState> states)
+      throws IOException, InterruptedException {
+    rows.values().forEach(CrashTally::addUncountedRun);
+    judge(
+        run,
+        allowed(run, StateSelection.these(run.trace(), states)),
+        this::isSettled,
+        (chosen, verdict, lane) -> {
+          if (verdict.breaks(run.log(), chosen.state().crashClass())) {
+            of(chosen.state().crashClass()).addUncounted(verdict);
+            note(run, chosen.state(), verdict, lane);
+            countAsPowerLoss(run, chosen.state(), verdict);
+          }
+        });
+  }
+
+  private void judge(
+      CrashableRun run,
+      List<StateSelection.Chosen> states,
+      BooleanSupplier enough,
+      RecoveryLanes.Listener listener)
+      throws IOException, InterruptedException {
+    lanes.judge(run, states, enough, listener);
+    run.confirming().flatMap(Confirmation::gap).ifPresent(loop::stop);
   }
 
   private synchronized void count(StateSelection.Chosen chosen, StateVerdict verdict) {

@@ -140,11 +140,16 @@ final class Recorder implements AutoCloseable {
     void in(Path directory, Recording recording) throws IOException, InterruptedException;
   }
 
+  /** Returns where a recorder that uses {@code folder} mounts its file systems. */
+  static Path mountPoint(Path folder) {
+    return folder.resolve("recorded");
+  }
+
   /** Records the events of a device that starts with the given file system. */
   BlockTrace record(TestedFileSystem testedFs, Work work) throws IOException, InterruptedException {
     Recording recording = new Recording(testedFs.empty(), Recording.FLUSH_NS);
     try (FuseBlockDevices.Device device = devices.attach("recorded", recording);
-        MountedFileSystem volume = testedFs.mount(device.path(), folder.resolve("recorded"))) {
+        MountedFileSystem volume = testedFs.mount(device.path(), mountPoint(folder))) {
       try {
         work.in(volume.folder().resolve(TestedFileSystem.DIRECTORY), recording);
       } catch (VictimRunner.LogFailedException e) {

@@ -19,7 +19,7 @@ class DriverProcessIT {
   private boolean ends(String script, long hangNs) throws Exception {
     try (DriverProcess process =
         DriverProcess.start(
-            List.of("sh", "-c", script), Isolation.NONE, CallGate.OPEN, (_, _) -> {})) {
+            List.of("sh", "-c", script), Isolation.NONE, CallGate.OPEN, true, (_, _) -> {})) {
       try {
         return process.awaitUnlessHung(hangNs, directory);
       } finally {
@@ -34,7 +34,7 @@ class DriverProcessIT {
     List<String> command = List.of("sh", "-c", "echo full >&2; echo next; exec sleep 60");
     try (DriverProcess process =
         DriverProcess.start(
-            command, Isolation.NONE, CallGate.OPEN, (_, _) -> printed.countDown())) {
+            command, Isolation.NONE, CallGate.OPEN, true, (_, _) -> printed.countDown())) {
       printed.await();
       assertEquals("full", process.saidSoFar(directory));
       process.kill();

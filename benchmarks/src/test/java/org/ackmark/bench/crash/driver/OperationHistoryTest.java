@@ -207,6 +207,21 @@ class OperationHistoryTest {
     assertEquals(0, judged.loss().records());
   }
 
+  @Test
+  void shouldBlameTheDriverForAStrayLineUnlessSomethingIsLost() {
+    OperationHistory history = run(Map.of(), "begin 1 put k a", "ack 1");
+    CheckedContent intact = printed("[warning] no statistics", "have k a", "end 1");
+    assertThrows(UsageException.class, () -> history.judge(intact, START_NS + 9, POWER));
+    CheckedContent empty = printed("[warning] no statistics", "end 0");
+    assertEquals(1, history.judge(empty, START_NS + 9, POWER).loss().records());
+    CheckedContent emptied = printed("have k ", "end 1");
+    assertEquals(ContentFault.REFUSED, history.judge(emptied, START_NS + 9, POWER).found().fault());
+  }
+
+  private static CheckedContent printed(String... lines) {
+    return CheckedContent.of(new DriverCallResult(false, 0, List.of(lines), "", 1), true);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "hello, printed an invalid line",

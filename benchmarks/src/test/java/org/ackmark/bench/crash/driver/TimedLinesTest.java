@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 
 class TimedLinesTest {
   private final List<String> lines = new ArrayList<>();
-  private final TimedLines reader = new TimedLines((text, ns) -> lines.add(text + "@" + ns));
+  private final TimedLines reader = new TimedLines(true, (text, ns) -> lines.add(text + "@" + ns));
 
   @Test
   void shouldNotBlameADriverThatIsFasterThanItsReader() throws IOException {
     List<String> read = new ArrayList<>();
     byte[] output = "ack 1\n".repeat(200_000).getBytes(StandardCharsets.UTF_8);
-    new TimedLines((line, _) -> read.add(line)).read(new ByteArrayInputStream(output));
+    new TimedLines(true, (line, _) -> read.add(line)).read(new ByteArrayInputStream(output));
     assertEquals(200_000, read.size());
   }
 
@@ -39,6 +39,15 @@ class TimedLinesTest {
     UsageException refused =
         assertThrows(UsageException.class, () -> reader.add(text.substring(8192), 2));
     assertTrue(refused.getMessage().contains("flush"), refused.getMessage());
+  }
+
+  @Test
+  void shouldAcceptABufferIfTheTimesMeanNothing() {
+    TimedLines untimed = new TimedLines(false, (line, _) -> lines.add(line));
+    String text = "have key value\n".repeat(1000);
+    untimed.add(text.substring(0, 8192), 1);
+    untimed.add(text.substring(8192), 2);
+    assertEquals(1000, lines.size());
   }
 
   @Test

@@ -279,7 +279,7 @@ class DriverPowerIT {
   void shouldNotPassSilentlyWithoutATrace() throws Exception {
     DriverRun run = DriverRuns.of(command("true"), harness).next();
     DriverRun untraced =
-        new DriverRun.Printed(run.driver(), run.held(), run.history().lines(), 0, null, null)
+        new DriverRun.Printed(run.driver(), run.held(), run.history().lines(), 0, null, null, null)
             .on(run.testedFs(), run.trace());
     assertTrue(untraced.warning(harness.lanes().first()).orElseThrow().contains("were not tested"));
   }

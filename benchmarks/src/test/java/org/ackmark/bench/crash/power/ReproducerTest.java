@@ -95,7 +95,7 @@ class ReproducerTest {
                 old.note().state(),
                 "",
                 new DriverRun.Printed(
-                    printed.driver(), printed.held(), printed.lines(), 0, delays, calls)),
+                    printed.driver(), printed.held(), printed.lines(), 0, delays, calls, null)),
             old.trace())
         .save(file);
     assertEquals(calls, Reproducer.read(file).note().printed().calls());

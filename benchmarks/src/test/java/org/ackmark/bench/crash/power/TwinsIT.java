@@ -1,0 +1,163 @@
+package org.ackmark.bench.crash.power;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.ackmark.bench.crash.driver.Commands;
+import org.ackmark.bench.crash.driver.Driver;
+import org.ackmark.bench.crash.driver.DriverGuarantee;
+import org.ackmark.bench.crash.driver.DriverKills;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.ackmark.bench.crash.lab.StateBudget;
+import org.ackmark.bench.machine.device.FileSystemLike;
+import org.ackmark.bench.machine.device.FileSystemType;
+import org.ackmark.bench.machine.device.LabRequirements;
+import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.crash.CrashVerdict;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tells correct programs from their wrong twins, also if they depend on their surroundings. {@code
+ * -Dcrash.fs=xfs} selects another file system.
+ */
+@Timeout(600)
+class TwinsIT {
+  private static final long SEED = Long.getLong("seed", 20_270_105);
+  private static final String REPLACE = "seq 2000 >t; sync t; mv t f; sync .";
+
+  @TempDir private static Path folder;
+  private static PowerHarness harness; // null if this machine can't cut the power
+
+  @TempDir private Path outside;
+  private CrashNotes notes;
+
+  @BeforeAll
+  static void open() throws IOException {
+    FileSystemType type =
+        FileSystemType.named(System.getProperty("crash.fs", "ext4")).orElseThrow();
+    String missing = LabRequirements.missing(List.of(type)).orElse("");
+    assumeTrue(missing.isEmpty(), "SKIPPED: " + missing);
+    harness =
+        PowerHarness.open(
+            new FileSystemLike(type, List.of(), "", List.of()), folder.resolve("harness"));
+  }
+
+  @AfterAll
+  static void close() throws IOException {
+    if (harness != null) {
+      harness.close();
+    }
+  }
+
+  private Driver journal(String arguments) throws Exception {
+    Path source = Path.of(TwinsIT.class.getResource("journal.c").toURI());
+    Path program = outside.resolve("journal");
+    Process compiler =
+        new ProcessBuilder("sh", "-c", "cc -o %s %s".formatted(program, source)).start();
+    assumeTrue(compiler.waitFor() == 0, "SKIPPED: it needs a C compiler");
+    return Driver.of(program + " " + arguments, "", DriverGuarantee.POWER, Driver.UNLESS_HUNG)
+        .withOperations(40);
+  }
+
+  private static Driver command(String prepare, String run, String check) {
+    return Driver.of(run, "", DriverGuarantee.POWER, Driver.UNLESS_HUNG)
+        .withCommands(new Commands(prepare, check, 60_000_000_000L, true));
+  }
+
+  private CrashRow cutPower(Driver driver) throws Exception {
+    notes = new CrashNotes(_ -> {}, _ -> {});
+    new PowerTrial(harness, new SmallestFailures(outside, 1), new SplittableRandom(SEED))
+        .run(DriverRuns.of(driver, harness), StateBudget.ofStates(1), notes);
+    return notes.rows().getLast();
+  }
+
+  private CrashRow kill(Driver driver) throws Exception {
+    notes = new CrashNotes(_ -> {}, _ -> {});
+    new DriverKills(outside.resolve("killed"), "any", SEED, StateBudget.ofStates(30))
+        .run(List.of(driver), notes);
+    return notes.rows().getLast();
+  }
+
+  private void assertVerdict(CrashVerdict wanted, CrashRow row) {
+    assertEquals(wanted, row.verdict(), () -> row + " " + notes.failures() + " seed=" + SEED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dsync", "mmap", "range", "lock", "torn"})
+  void shouldFailOnlyTheWrongTwin(String style) throws Exception {
+    assertVerdict(CrashVerdict.KEPT, cutPower(journal(style + " right")));
+    assertEquals(List.of(), notes.warnings().stream().filter(it -> it.contains("check")).toList());
+    assertTrue(notes.covered().getFirst().contains("journal"));
+    assertTrue(notes.covered().contains("writing after a power loss"));
+    assertVerdict(CrashVerdict.BROKEN, cutPower(journal(style + " wrong")));
+    if (style.equals("torn")) {
+      assertTrue(notes.failures().getFirst().found().contains("after an earlier crash"));
+      assertEquals(List.of(), notes.failures().getFirst().diagnosis().causes());
+    }
+  }
+
+  @Test
+  void shouldNotLetAKilledProgramFindItselfInItsLockFile() throws Exception {
+    assertVerdict(CrashVerdict.KEPT, kill(journal("lock right")));
+    assertVerdict(CrashVerdict.BROKEN, kill(journal("lock wrong")));
+  }
+
+  @Test
+  void shouldShowAProgramThePathThatItHasStored() throws Exception {
+    String prepare = "seq 1000 >f; pwd >path";
+    String check = "grep -qx 1000 \"$(cat path)/f\"";
+    assertVerdict(CrashVerdict.KEPT, cutPower(command(prepare, REPLACE, check)));
+    // At another path, this check would begin anew and pass.
+    String forgiving = "[ -d \"$(cat path)\" ] || exec mkdir -p \"$(cat path)\"; " + check;
+    assertVerdict(CrashVerdict.BROKEN, cutPower(command(prepare, "seq 2000 >f", forgiving)));
+  }
+
+  @Test
+  void shouldNotBlameAProgramForChecksThatDisturbEachOther() throws Exception {
+    String check =
+        "mkdir %1$s/lock && sleep 0.02 && rmdir %1$s/lock && grep -qx 1000 f".formatted(outside);
+    assertVerdict(CrashVerdict.KEPT, cutPower(command("seq 1000 >f", REPLACE, check)));
+    assertTrue(notes.warnings().stream().anyMatch(it -> it.contains("checked alone")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldNeitherPassNorBlameAProgramWithAnUnreliableCheck(boolean kills) throws Exception {
+    String check = "echo >>%1$s/calls; [ $(($(wc -l <%1$s/calls) %% 7)) != 0 ]".formatted(outside);
+    Driver driver = command("seq 1000 >f", REPLACE, check);
+    CrashRow row = kills ? kill(driver) : cutPower(driver);
+    assertNotEquals(CrashVerdict.KEPT, row.verdict());
+    assertTrue(row.gap().reason().contains("unreliable"), row::toString);
+    assertEquals(List.of(), notes.failures());
+  }
+
+  @Test
+  void shouldNotCallAFailureUnreliableBecauseItsCheckRepairsIt() throws Exception {
+    Driver driver = command("", "touch lock; sleep 0.02; rm lock", "! rm lock");
+    assertVerdict(CrashVerdict.BROKEN, kill(driver));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"state", "other"})
+  void shouldWarnOnlyOfDataElsewhereThatTheCheckReads(String read) throws Exception {
+    Files.writeString(outside.resolve(read), "old");
+    String run = "echo new >%s/state; %s".formatted(outside, REPLACE);
+    cutPower(command("", run, "grep -q . " + outside.resolve(read)));
+    assertEquals(
+        read.equals("state"),
+        notes.warnings().stream().anyMatch(it -> it.contains("outside the test directory")));
+  }
+}
