@@ -59,7 +59,8 @@ public final class LossTable {
   }
 
   private Document table() {
-    if (!result.covered().isEmpty() && result.rows().stream().noneMatch(CrashRow::fails)) {
+    if (!result.covered().isEmpty()
+        && result.rows().stream().allMatch(row -> row.hasVerdict() && !row.fails())) {
       text.paragraph("Covered: " + String.join("; ", result.covered()) + ".")
           .paragraph(
               "Not covered: a missing sync of a new file's directory, which ext4 hides%s."

@@ -13,7 +13,7 @@ import org.ackmark.bench.input.UsageException;
  *
  * @param failure the reason why recovery failed; empty if recovery succeeded
  * @param late whether a timeout was the only reason for the failure
- * @param stray the first line outside the protocol in a complete list; empty if there is none
+ * @param stray the first line outside the protocol before {@code end}; empty if there is none
  */
 record CheckedContent(
     Map<String, String> values,
@@ -58,11 +58,10 @@ record CheckedContent(
       if (words[0].equals("have") && words.length == 3) {
         values.put(words[1], words[2]);
       } else if (words[0].equals("end") && words.length == 2) {
-        return words[1].equals(Integer.toString(values.size()))
-            ? new CheckedContent(values, Optional.empty(), false, recoveryNs, stray)
-            : failed(
-                "check printed 'end %s' after %s keys".formatted(words[1], values.size()),
-                recoveryNs);
+        Optional<String> miscounted =
+            Optional.of("check printed 'end %s' after %s keys".formatted(words[1], values.size()))
+                .filter(_ -> !words[1].equals(Integer.toString(values.size())));
+        return new CheckedContent(values, miscounted, false, recoveryNs, stray);
       } else if (words[0].equals("have")) { // a crash has emptied or garbled the value
         return failed(outsideProtocol(line), recoveryNs);
       } else {

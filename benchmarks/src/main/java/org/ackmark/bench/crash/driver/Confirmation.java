@@ -73,6 +73,13 @@ public final class Confirmation {
     StateVerdict verdict = repeats ? again.get() : first;
     Kind kind = kind(verdict, crash);
     if (kind.harm.compareTo(kind(first, crash).harm) < 0) {
+      // A race in the recovery would also pass now and then.
+      for (int done = 1; done < REPEATS; done++) {
+        if (again.get().breaks(log, crash)) {
+          gap = Optional.of(unreliable(first));
+          return Optional.empty();
+        }
+      }
       requireAlone("failed beside other checks or at another path (%s)".formatted(first.text()));
     }
     if (kind.harm == Harm.BROKEN && isDue(verdict, crash)) {

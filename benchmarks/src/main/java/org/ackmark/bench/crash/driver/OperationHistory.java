@@ -202,14 +202,14 @@ public final class OperationHistory {
   /**
    * Compares the content after a crash with the acknowledgements before it.
    *
-   * @throws UsageException if nothing is wrong but a line outside the protocol
+   * @throws UsageException if a line outside the protocol is all that may be wrong
    */
   synchronized StateVerdict judge(CheckedContent found, long atNs, DriverGuarantee promise) {
     StateVerdict verdict =
         found.failure().isPresent()
             ? new StateVerdict(found.refusal(), acknowledged(atNs))
             : new ContentChecker(versions, found, begun).judge(atNs, acknowledged(atNs), promise);
-    if (verdict.isIntact()) {
+    if (verdict.isIntact() || found.failure().isPresent()) { // the line may have swallowed a key
       found.requireProtocol();
     }
     return verdict;

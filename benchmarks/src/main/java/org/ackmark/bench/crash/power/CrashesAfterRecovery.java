@@ -8,11 +8,9 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.ackmark.bench.crash.driver.Driver;
-import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.verdict.Gap;
 
@@ -61,7 +59,12 @@ record CrashesAfterRecovery(
       try {
         next = recovered.get().beside(BackgroundSyncer.Habit.ABSENT).withContinues(true);
       } catch (UsageException e) {
-        return stuck(driver, e);
+        String reason = "after a crash from which its check had recovered, " + e.getMessage();
+        if (driver.log().mayLose(crash.crashClass()).isLimited()) {
+          return Optional.of(new Gap(reason, "let it go on from such files"));
+        }
+        notes.warnOnce(driver.label() + " can't go on from a crash beyond its guarantee", reason);
+        continue;
       }
       tally.checkGuarantee(next, states(next));
       continued++;
@@ -69,24 +72,13 @@ record CrashesAfterRecovery(
     if (continued > 0) {
       notes.cover("writing after " + (cutsPower ? "a power loss" : "a kernel crash"));
     } else {
-      notes.warn(
-          "%s never went on writing, because the file system was damaged in %s"
-              .formatted(driver.label(), Quantities.count(crashes.size(), "state")));
+      notes.warn(driver.label() + " was not tested for writing after a crash");
     }
     return Optional.empty();
   }
 
   private boolean isDecided() {
     return tally.loop().isOver() || tally.rows().keySet().stream().anyMatch(tally::isBroken);
-  }
-
-  private Optional<Gap> stuck(Driver driver, UsageException failure) {
-    String reason = "after a crash from which its check had recovered, " + failure.getMessage();
-    if (driver.promise().equals(DriverGuarantee.POWER)) {
-      return Optional.of(new Gap(reason, "let it go on from such files"));
-    }
-    notes.warn(driver.label() + ": " + reason); // it has not promised to survive that crash
-    return Optional.empty();
   }
 
   /** The last suspicious state comes first, because it has all acknowledgements. */

@@ -113,6 +113,7 @@ final class DiskFaultTrial {
       tally.noteForcedSyncs();
     }
     loop = new CrashLoop();
+    runs.steppable().ifPresent(program -> program.rehearsed().confirmation().forgetFailures());
     try {
       loop.run(() -> !enough.getAsBoolean(), () -> count(next(choose(tally)), tally, listener));
     } catch (SmallDiskException e) {

@@ -212,6 +212,8 @@ class OperationHistoryTest {
     OperationHistory history = run(Map.of(), "begin 1 put k a", "ack 1");
     CheckedContent intact = printed("[warning] no statistics", "have k a", "end 1");
     assertThrows(UsageException.class, () -> history.judge(intact, START_NS + 9, POWER));
+    CheckedContent swallowed = printed("recovering...have k a", "end 1");
+    assertThrows(UsageException.class, () -> history.judge(swallowed, START_NS + 9, POWER));
     CheckedContent empty = printed("[warning] no statistics", "end 0");
     assertEquals(1, history.judge(empty, START_NS + 9, POWER).loss().records());
     CheckedContent emptied = printed("have k ", "end 1");
