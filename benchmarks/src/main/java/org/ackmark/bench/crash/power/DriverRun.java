@@ -3,9 +3,12 @@ package org.ackmark.bench.crash.power;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.cause.CauseAnalysis;
 import org.ackmark.bench.crash.driver.Confirmation;
@@ -128,7 +131,10 @@ record DriverRun(
         .or(() -> Optional.of(calls.gaps()).filter(gaps -> !gaps.isEmpty()));
   }
 
-  /** Returns the files that the run changed; empty if its calls were not traced. */
+  /**
+   * Returns the files that the run changed, the most often changed first; empty if its calls were
+   * not traced.
+   */
   List<String> changedFiles() {
     return calls.list().stream()
         .filter(call -> !call.failed())
@@ -140,7 +146,11 @@ record DriverRun(
               default -> Stream.empty();
             })
         .filter(path -> !path.isEmpty() && !path.startsWith("/"))
-        .distinct()
+        .collect(Collectors.groupingBy(path -> path, TreeMap::new, Collectors.counting()))
+        .entrySet()
+        .stream()
+        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+        .map(Map.Entry::getKey)
         .toList();
   }
 
