@@ -248,9 +248,12 @@ class LoadSessionIT {
       LoadOutcome outcome = run(resumed(plan, data, out));
 
       List<Observation> again = outcome.observations();
+      // A failure ends its row, which goes on if the repetition succeeds.
+      long compared = all.getLast().status() == Status.FAILED ? all.size() : Long.MAX_VALUE;
       assertEquals(
           all.stream().map(Observation::point).toList(),
-          again.stream().map(Observation::point).toList());
+          again.stream().limit(compared).map(Observation::point).toList(),
+          () -> all.getLast().status() + ": " + all.getLast().why());
       assertEquals(all.get(all.size() - 2).startedAt(), again.get(all.size() - 2).startedAt());
       assertEquals(all.get(0).point().params(), all.get(1).point().params());
       double warmUpMs = all.get(1).metrics().get("warmUpNs") / MS;
