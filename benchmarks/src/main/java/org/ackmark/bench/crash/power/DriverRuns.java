@@ -118,7 +118,7 @@ record DriverRuns(
     }
     if (prepared.type() == FileSystemType.EXT4 && !run.renamedUnsynced().isEmpty()) {
       notes.warn(
-          "%s replaces %s with a file that it has not synced; ext4 hides this mistake, so also test with --fs xfs"
+          "%s replaces %s with a file that it has not synced; ext4 hides this mistake by default, but --fs xfs shows it"
               .formatted(label, named(run.renamedUnsynced())));
     }
     if (!run.changedFiles().isEmpty()) {
