@@ -1,5 +1,5 @@
 description: One client with records of 1 KiB, for the column commits/s of ackmark systems.
-blocks: 1
+blocks: 3
 observation:
   time: 2s
   bytes: 448MiB

@@ -190,8 +190,8 @@ record CostRuns(
     if (newest.isEmpty()) {
       skipped.accept(
           setting,
-          "this Ackmark version has not yet measured the log with one writer and 1 KiB records;"
-              + " run "
+          "this Ackmark version has no undisturbed measurement of the log with one writer and"
+              + " 1 KiB records; run "
               + command);
     }
     return newest;
