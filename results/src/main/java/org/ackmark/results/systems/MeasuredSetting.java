@@ -75,13 +75,13 @@ public record MeasuredSetting(
   }
 
   /**
-   * Returns a reproduced loss that the crash tests are too short to find; null if none is known.
+   * Returns a reproduced loss that the crash tests are usually too short to find; null if none is known.
    */
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   public String knownLoss() {
     return system.equals("H2")
         ? "H2 2.5.252 has a known loss: it loses synced commits once it reuses file space, after 45"
-            + " s. These tests end earlier; see ackmark explain h2."
+            + " s. Most tests end earlier; see ackmark explain h2."
         : null;
   }
 
