@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ackmark.results.Finding;
 import org.ackmark.results.HostUse;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Run;
@@ -101,8 +102,8 @@ record Choices(
     named(Choices::onlyCold)
         .ifPresent(names ->
             notes.add(
-                "The JIT compiler slowed a measurement of %s; a longer observation.warmUp or observation.rehearsal may change this answer."
-                    .formatted(names)));
+                "The JIT compiler slowed a measurement of %s; %s may change this answer."
+                    .formatted(names, longerWarmUp())));
     String next =
         sustains && !choices.isEmpty()
             ? TuneHint.command(
@@ -164,6 +165,19 @@ record Choices(
     return row.summary().unreliable()
         && row.summary().worst() != Status.FAILED
         && 2 * row.observations().stream().filter(Observation::cold).count() > row.summary().used();
+  }
+
+  /** More time does not help a warm-up that has reached its byte limit: it is only slowed down. */
+  private String longerWarmUp() {
+    boolean cutShort =
+        main.rows().stream()
+            .filter(Choices::onlyCold)
+            .flatMap(row -> row.observations().stream())
+            .filter(Observation::cold)
+            .allMatch(it -> it.metrics().getOrDefault(Metric.WARM_UP_CUT_SHORT.label(), 0.0) == 1);
+    return cutShort
+        ? "a higher observation.warmUpBytes"
+        : "a longer observation.warmUp or observation.rehearsal";
   }
 
   /** A log that skips syncs under one load is not recommended for another. */

@@ -75,7 +75,8 @@ public record MeasuredSetting(
   }
 
   /**
-   * Returns a reproduced loss that the crash tests are usually too short to find; null if none is known.
+   * Returns a reproduced loss that the crash tests are usually too short to find; null if none is
+   * known.
    */
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   public String knownLoss() {

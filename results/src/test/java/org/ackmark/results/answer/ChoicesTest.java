@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.ackmark.results.HostUse;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Point;
 import org.ackmark.results.Samples;
 import org.ackmark.results.crash.StoreLoss;
@@ -168,6 +169,20 @@ class ChoicesTest {
                 + end),
         TuneHint.command(
             Samples.run().withCommand(List.of(command.split(","))), row, List.of(row)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, a longer observation.warmUp or", "1, a higher observation.warmUpBytes may"})
+  void shouldNotAskForMoreTimeForAWarmUpThatRanOutOfBytes(int cutShort, String advice) {
+    StoreRun run = new StoreRun().add("sync", 1, 1, 5_000, 5_100);
+    for (int block = 0; block < 2; block++) {
+      run.observations.add(
+          StoreRun.window(StoreRun.point("group", 1, 1, 64), block, 90_000)
+              .metric(Metric.WARM_UP_CUT_SHORT, cutShort)
+              .cold("the JIT compiler worked"));
+    }
+
+    assertTrue(run.answers().notes().stream().anyMatch(it -> it.contains(advice)), run.text());
   }
 
   @Test
