@@ -1993,7 +1993,7 @@ systems:
     evidence: tried
   traps:
   - text: 'MVStore 2.5.252 misses commits after sync() or CHECKPOINT SYNC once it reuses space, which begins after 45 s.
-      A kill is enough. Most crash tests end earlier, and so show no loss.'
+      A kill is enough. Most crash tests use newer files, and so show no loss.'
     source: results/DATABASES.md
     evidence: tried
   - text: RETENTION_TIME (45 s) assumes that the kernel and the disk have written old data by then; the manual warns

@@ -44,7 +44,11 @@ class RecordedFactsTest {
   @Test
   void shouldFindAPromiseThatWasSeenToBreak() throws IOException {
     assertEquals(
-        List.of("H2: H2Reuse.java loses commits", "H2: H2Sql.java loses commits"),
+        List.of(
+            "H2: H2Restart.java loses commits",
+            "H2: H2Reuse.java loses commits",
+            "H2: H2Sql.java loses commits",
+            "H2: no trap tells of a finding"),
         contradictions(losingNothing("H2", "WRITE_DELAY: '0'")).stream().sorted().toList());
     assertEquals(
         List.of("Redis: appendfsync = everysec lost more"),

@@ -82,7 +82,7 @@ public record MeasuredSetting(
   public String knownLoss() {
     return system.equals("H2")
         ? "H2 2.5.252 has a known loss: it loses synced commits once it reuses file space, after 45"
-            + " s. Most tests end earlier; see ackmark explain h2."
+            + " s. Most tested files are newer; see ackmark explain h2."
         : null;
   }
 

@@ -159,7 +159,8 @@ public record SettingLoss(
     if (max(RunLoss::wrong) > 0) {
       return DAMAGED;
     }
-    if (max(RunLoss::refused) > 0) {
+    // A refused start reads as if a repair might bring everything back.
+    if (max(RunLoss::refused) > 0 && !lostWholeRun()) {
       return max(run -> run.refused() - run.late()) > 0 ? NO_START : TOO_SLOW;
     }
     return keptAcknowledged() ? TORN : amount();
@@ -170,7 +171,7 @@ public record SettingLoss(
    * on the client's pace.
    */
   private String amount() {
-    if (runs.stream().anyMatch(run -> Boolean.TRUE.equals(run.lostWhole()))) {
+    if (lostWholeRun()) {
       return LossLabels.ALL_OF_THE_RUN;
     }
     if (!documented.bound().isLimited() && runs.stream().anyMatch(run -> run.lostWhole() == null)) {
@@ -181,6 +182,10 @@ public record SettingLoss(
             max(RunLoss::lostNs),
             runs.stream().anyMatch(run -> run.losing() > 0 && run.methodVersion() == null))
         : Quantities.count(max(RunLoss::lostCommits), "commit");
+  }
+
+  private boolean lostWholeRun() {
+    return runs.stream().anyMatch(run -> Boolean.TRUE.equals(run.lostWhole()));
   }
 
   private boolean isTimed() {

@@ -257,7 +257,7 @@ public final class SystemsTable {
         SettingLoss.NO_START,
         "The system refused to open its files. A repair may recover all commits.");
     defineIfShown(
-        SettingLoss.DAMAGED, "Recovered data had gaps, or values that were never written.");
+        SettingLoss.DAMAGED, "Recovered data had gaps or wrong values, or lost a later commit.");
     defineIfShown(
         UNFINISHED,
         "Fewer than %s runs; further runs may show a larger loss.".formatted(SettingLoss.RUNS));

@@ -121,6 +121,9 @@ class SettingLossTest {
     assertEquals(
         "lost data in 1 of 3 runs (at worst 1 commit), and failed to restart in 2 of 3 runs",
         loss.sentence());
+    RunLoss lostAll =
+        new RunLoss(Instant.EPOCH, 11, 9, 0, 0L, 0L, 0L, 300, 0, true, CrashOutcome.METHOD_VERSION);
+    assertEquals("all of the run", words(refused, lostAll));
   }
 
   @Test
