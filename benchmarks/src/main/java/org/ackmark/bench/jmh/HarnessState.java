@@ -1,7 +1,6 @@
 package org.ackmark.bench.jmh;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +11,6 @@ import org.ackmark.bench.measure.Load;
 import org.ackmark.bench.measure.Trial;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmUp;
-import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.process.JvmAssignment;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.subject.Handicap;
@@ -35,10 +33,7 @@ import org.openjdk.jmh.runner.IterationType;
  * can take turns with other benchmark JVMs.
  */
 class HarnessState {
-  /** The directory for benchmarks that are started by hand; default is the current directory. */
-  private static final String DIRECTORY_PROPERTY = "ackmark.dir";
-
-  private Path workspace; // null unless started by hand
+  private Workspace workspace; // null unless started by hand
   private Path table; // socket of the time slice coordinator; null if there are no turns
   private Trial trial;
   private TimeSliceRunner turns; // null unless the next or current iteration runs in turns
@@ -52,9 +47,8 @@ class HarnessState {
     if (given.isPresent()) {
       return given.get();
     }
-    Path parent = Path.of(System.getProperty(DIRECTORY_PROPERTY, ".")).toAbsolutePath();
-    workspace = Files.createTempDirectory(parent, "ackmark-jmh-");
-    return byHand.apply(workspace.toString());
+    workspace = Workspace.create();
+    return byHand.apply(workspace.path().toString());
   }
 
   /** An assignment without rules comes from an older build, which compares itself with this one. */
@@ -128,7 +122,7 @@ class HarnessState {
       trial = null;
     } finally {
       if (workspace != null) {
-        DirectoryTrees.delete(workspace);
+        workspace.delete();
       }
     }
   }

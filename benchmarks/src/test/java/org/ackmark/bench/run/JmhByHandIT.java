@@ -1,12 +1,14 @@
 package org.ackmark.bench.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
 import java.util.List;
 import org.ackmark.bench.cli.Program;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,6 +37,31 @@ class JmhByHandIT {
 
     assertEquals(code, jmh.waitFor(), said);
     assertTrue(said.contains(words), said);
+    assertEquals(before, workspaces());
+  }
+
+  @Test
+  void shouldLeaveNoFilesAfterAFailedSetUp() throws Exception {
+    List<String> before = workspaces();
+    Process jmh = Program.start("jmh LogBenchmark.commit$ -p variant=missing -f 1".split(" "));
+    String said = Program.rest(jmh);
+
+    assertEquals(1, jmh.waitFor(), said);
+    assertEquals(before, workspaces());
+  }
+
+  @Test
+  void shouldLeaveNoFilesWhenStoppedWhileWriting() throws Exception {
+    List<String> before = workspaces();
+    String line = "jmh LogBenchmark.commit$ -p variant=async -f 0 -wi 0 -i 1000 -r 100ms";
+    Process jmh = Program.start(line.split(" "));
+    try {
+      Program.awaitLine(jmh, "Iteration   2");
+      assertNotEquals(before, workspaces());
+    } finally {
+      jmh.toHandle().destroy();
+      jmh.waitFor();
+    }
     assertEquals(before, workspaces());
   }
 
