@@ -2,20 +2,20 @@ package org.ackmark.bench.jmh;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.process.ExitHook;
 
 /**
- * The temporary directory of a benchmark that was started by hand. It is deleted at the latest when
- * the JVM exits, because JMH runs no tear-down after a failure or Ctrl-C.
+ * The temporary directory of a benchmark that was started by hand. JMH runs no tear-down after an
+ * exception or Ctrl-C, so a shutdown hook deletes it too. It stays if the JVM is killed or halted.
  */
 record Workspace(Path path) {
   /** Names the parent directory; the default is the current directory. */
   private static final String PARENT_PROPERTY = "ackmark.dir";
+
+  private static final int ATTEMPTS_AT_EXIT = 10;
 
   static Workspace create() throws IOException {
     Path parent = Path.of(System.getProperty(PARENT_PROPERTY, ".")).toAbsolutePath();
@@ -28,14 +28,15 @@ record Workspace(Path path) {
     DirectoryTrees.delete(path);
   }
 
+  /** The log may still be open, and make or remove a file during an attempt. */
   private void deleteAtExit() {
-    while (Files.exists(path)) {
+    for (int attempt = 1; Files.exists(path); attempt++) {
       try {
         delete();
-      } catch (DirectoryNotEmptyException | NoSuchFileException _) {
-        // The log is still open, and has made or removed a file meanwhile.
       } catch (IOException e) {
-        throw new UncheckedIOException(e);
+        if (attempt >= ATTEMPTS_AT_EXIT) {
+          throw new UncheckedIOException("can't delete " + path, e);
+        }
       }
     }
   }

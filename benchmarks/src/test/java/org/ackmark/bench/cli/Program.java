@@ -29,7 +29,7 @@ public final class Program {
   }
 
   /** With more environment variables than this JVM has. */
-  static Process start(Map<String, String> variables, String... words) throws IOException {
+  public static Process start(Map<String, String> variables, String... words) throws IOException {
     List<String> command = new ArrayList<>(hearingInterrupts());
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("@" + Path.of("..", "jvm.options"));

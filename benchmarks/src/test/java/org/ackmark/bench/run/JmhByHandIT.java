@@ -1,14 +1,15 @@
 package org.ackmark.bench.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
 import java.util.List;
+import java.util.Map;
 import org.ackmark.bench.cli.Program;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,22 +48,24 @@ class JmhByHandIT {
     String said = Program.rest(jmh);
 
     assertEquals(1, jmh.waitFor(), said);
+    assertTrue(said.contains("must be one of"), said);
     assertEquals(before, workspaces());
   }
 
   @Test
-  void shouldLeaveNoFilesWhenStoppedWhileWriting() throws Exception {
-    List<String> before = workspaces();
+  void shouldLeaveNoFilesOnTheChosenDiskWhenStoppedWhileWriting(@TempDir File disk)
+      throws Exception {
     String line = "jmh LogBenchmark.commit$ -p variant=async -f 0 -wi 0 -i 1000 -r 100ms";
-    Process jmh = Program.start(line.split(" "));
+    Process jmh =
+        Program.start(Map.of("JDK_JAVA_OPTIONS", "-Dackmark.dir=" + disk), line.split(" "));
     try {
       Program.awaitLine(jmh, "Iteration   2");
-      assertNotEquals(before, workspaces());
+      assertEquals(1, disk.list().length);
     } finally {
       jmh.toHandle().destroy();
       jmh.waitFor();
     }
-    assertEquals(before, workspaces());
+    assertEquals(List.of(), List.of(disk.list()));
   }
 
   private static List<String> workspaces() {
