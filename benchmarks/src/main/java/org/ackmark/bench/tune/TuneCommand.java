@@ -302,8 +302,8 @@ public final class TuneCommand extends RecordingCommand {
     } else {
       Document text =
           found.map(verbose ? TuneText::document : TuneText::brief).orElseGet(Document::new);
-      tunedFile.ifPresent(
-          file -> text.apart(UsageText.of(recorded.run(), found.orElseThrow(), file)));
+      tunedFile.ifPresent(file ->
+          text.apart(UsageText.of(recorded.run(), found.orElseThrow(), file, terminal.words())));
       text.add(SizeLatencies.document(sizes)).add(BackgroundComparison.document(beside));
       print(text.render(terminal.style()));
     }
