@@ -117,6 +117,9 @@ public final class ReplicationOptions {
               + " by 20 ms), down (killed), back (killed and restarted) or none; repeatable.")
   List<String> faults;
 
+  /** A command may ask for its changes several times. */
+  private boolean placementNoted;
+
   /**
    * Hides the options for stores and faults from the help of a command that measures only steady
    * logs. They are still parsed, so that the command can say why it refuses them.
@@ -159,6 +162,7 @@ public final class ReplicationOptions {
       quorums = List.of("%s/%s/%s".formatted(quorum.n(), quorum.r(), quorum.w()));
       changes.add(Change.ofWorkloads(typed.quoted("--tuned"), "quorum", quorums.getFirst()));
       changes.add(Change.ofWorkloads(typed.quoted("--tuned"), "level", Label.of(quorum.level())));
+      notePlacement(tuned.replication().orElseThrow(), typed);
     }
     changes.addAll(ofPlaces(typed, majorities));
     for (String key : KEYS) {
@@ -174,6 +178,27 @@ public final class ReplicationOptions {
       changes.add(Change.ofWorkloads(typed.quoted("--engine"), "protocol", Protocol.RATIS.label()));
     }
     return changes;
+  }
+
+  /** The file names no hosts or links, so its placement can't be applied, only pointed out. */
+  private void notePlacement(Replication tuned, TypedOptions typed) {
+    String options =
+        switch (tuned.placement()) {
+          case ONE_PROCESS -> "";
+          case LOOPBACK -> LoopbackOption.NAME;
+          case PROCESSES -> "--processes or --zones";
+          case NAMESPACES -> "--namespaces";
+          case HOSTS -> "--ssh or --hosts";
+        };
+    boolean placed =
+        places.replicas().isPresent() || typed.first("--zones", LoopbackOption.NAME).isPresent();
+    if (!options.isEmpty() && tuned.quorum().n() > 1 && !placed && !placementNoted) {
+      placementNoted = true;
+      typed.note(
+          "--tuned sets the quorum, but not where the replicas run: to place them as they were"
+              + " tuned, add "
+              + options);
+    }
   }
 
   /** Returns where the replicas run, and the quorums that follow from it if none is given. */

@@ -66,8 +66,12 @@ public record TypedOptions(CommandSpec command) {
         .forEach(name -> ignore(why, name));
   }
 
-  /** Prints to standard error, so that JSON stays valid. */
   public void noEffect(String words, String why) {
-    ((AckmarkCommand) command.userObject()).terminal.note(words + " has no effect: " + why);
+    note(words + " has no effect: " + why);
+  }
+
+  /** Prints to standard error, so that JSON stays valid. */
+  void note(String sentence) {
+    ((AckmarkCommand) command.userObject()).terminal.note(sentence);
   }
 }

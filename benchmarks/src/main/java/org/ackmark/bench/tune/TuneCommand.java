@@ -21,6 +21,7 @@ import org.ackmark.bench.crash.KnownFlawsOption;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.LoadSubjects;
 import org.ackmark.bench.objective.CrashKind;
+import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.profile.Benchmark;
@@ -170,7 +171,10 @@ public final class TuneCommand extends RecordingCommand {
     }
     requireOpening(plan.foreign());
     return record(
-        plan.session(), search, recorded -> ended(recorded, search.result(), search.sizes()));
+        plan.session(),
+        search,
+        recorded ->
+            ended(plan.requirement().replicas(), recorded, search.result(), search.sizes()));
   }
 
   private TuneCommand asked() {
@@ -278,7 +282,11 @@ public final class TuneCommand extends RecordingCommand {
     }
   }
 
-  private ExitCode ended(Recorded recorded, Optional<TuneResult> found, List<SizeLatencies> sizes) {
+  private ExitCode ended(
+      Optional<ReplicaTerms> terms,
+      Recorded recorded,
+      Optional<TuneResult> found,
+      List<SizeLatencies> sizes) {
     Path results = recorded.results().path();
     RunStatus status = recorded.run().status();
     Optional<Path> tunedFile = found.flatMap(_ -> TunedFile.in(results));
@@ -303,7 +311,8 @@ public final class TuneCommand extends RecordingCommand {
       Document text =
           found.map(verbose ? TuneText::document : TuneText::brief).orElseGet(Document::new);
       tunedFile.ifPresent(file ->
-          text.apart(UsageText.of(recorded.run(), found.orElseThrow(), file, terminal.words())));
+          text.apart(
+              UsageText.of(recorded.run(), found.orElseThrow(), file, terminal.words(), terms)));
       text.add(SizeLatencies.document(sizes)).add(BackgroundComparison.document(beside));
       print(text.render(terminal.style()));
     }

@@ -3,9 +3,12 @@ package org.ackmark.bench.tune;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.ackmark.bench.input.Label;
 import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.profile.KnobTexts;
+import org.ackmark.bench.replicas.spec.Layout;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.results.Breakdown;
@@ -22,7 +25,7 @@ import org.ackmark.wal.WalOptions;
 final class UsageText {
   /** These mean the same in {@code load}, and the tuned file does not stand in for them. */
   private static final List<String> PLACEMENT =
-      List.of("--ssh", "--hosts", "--zones", "--leader", "--delay", "--bandwidth");
+      List.of("--ssh", "--hosts", "--zones", "--delay", "--bandwidth");
 
   private UsageText() {}
 
@@ -31,7 +34,8 @@ final class UsageText {
    *
    * @param words this process's command line, with the hosts and paths that the run does not store
    */
-  static Document of(Run run, TuneResult result, Path file, List<String> words) {
+  static Document of(
+      Run run, TuneResult result, Path file, List<String> words, Optional<ReplicaTerms> replicas) {
     TunedSetting best = result.best();
     Document text = new Document(4);
     if (Variant.labelled(best.options().getOrDefault("variant", "")).isEmpty()) {
@@ -40,43 +44,48 @@ final class UsageText {
     text.paragraph(
         "Configure %s%s. In Java, WalOptions.read reads the log's settings from %s."
             .formatted(settings(WalOptions.of(best.options())), where(best), file.getFileName()));
+    TypedCommand typed =
+        new TypedCommand(run.command()) // a resumed run typed only some of its options
+            .withValuesOf(new TypedCommand(words), PLACEMENT.toArray(String[]::new));
     text.paragraph("To measure it again, add any other options of your load, such as --dir, to:")
         .line(
-            "    ackmark load --rate %s/s %s%s%s \\"
+            "    %sackmark load --rate %s/s %s%s%s \\"
                 .formatted(
+                    typed.sets("--namespaces") ? "sudo " : "",
                     best.ratePerSecond(),
                     records(run),
                     result.storeKeys() != null ? " --store" : "",
                     run.profile().path("placement").asText().equals("loopback")
                         ? " --loopback"
                         : ""));
-    List<String> placement =
-        best.replication() == null ? List.of() : placement(run.command(), words, quorum(best).n());
-    if (!placement.isEmpty()) {
-      text.line("        " + String.join(" ", placement) + " \\");
-    }
+    replicas
+        .filter(_ -> best.replication() != null)
+        .map(terms -> String.join(" ", placement(typed, terms, quorum(best))))
+        .filter(options -> !options.isEmpty())
+        .ifPresent(options -> text.line("        " + options + " \\"));
     return text.line("        --tuned " + Shell.word(file));
   }
 
   /**
-   * Returns the options that say where the replicas ran; a resumed run typed only some of them.
+   * Returns the options that say where the replicas ran.
    *
-   * @param replicas of the chosen quorum, which may be fewer than the processes that were asked for
+   * @param chosen may have fewer replicas than the processes that were asked for
    */
-  static List<String> placement(List<String> stored, List<String> words, int replicas) {
-    TypedCommand typed =
-        new TypedCommand(stored)
-            .withValuesOf(new TypedCommand(words), PLACEMENT.toArray(String[]::new));
+  private static List<String> placement(TypedCommand typed, ReplicaTerms terms, Quorum chosen) {
     List<String> options = new ArrayList<>();
     for (String option : List.of("--processes", "--namespaces")) {
       if (typed.sets(option)) {
-        options.add(option + " " + replicas);
+        options.add(option + " " + chosen.n());
       }
     }
     for (String option : PLACEMENT) {
       typed.values(option).forEach(value -> options.add(option + " " + Shell.word(value)));
     }
-    if (typed.values("--failures").stream().anyMatch("zone"::equalsIgnoreCase)) {
+    terms.layouts().stream()
+        .findFirst() // the recommended one; load would otherwise try each zone
+        .filter(Layout::emulated)
+        .ifPresent(home -> options.add("--leader " + Shell.word(home.zoning(chosen.w()).leader())));
+    if (terms.failures() == ReplicaTerms.Failures.ZONE) {
       options.add("--failures zone");
     }
     return options;

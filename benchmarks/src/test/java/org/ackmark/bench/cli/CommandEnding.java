@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.ackmark.bench.command.CommandLines;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.load.LoadPlan;
@@ -53,7 +54,14 @@ final class CommandEnding {
         LoadPlan plan = (LoadPlan) call(command, "plan");
         call(command, "ended", StoredLoad.outcome(plan, files));
       }
-      case "tune" -> call(command, "ended", recorded(files), TuneResult.read(files), List.of());
+      case "tune" ->
+          call(
+              command,
+              "ended",
+              Optional.empty(),
+              recorded(files),
+              TuneResult.read(files),
+              List.of());
       default -> throw new IllegalArgumentException(words[0]);
     }
     return bytes.toString(UTF_8);

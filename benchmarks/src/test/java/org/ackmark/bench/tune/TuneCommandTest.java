@@ -116,6 +116,29 @@ class TuneCommandTest {
     assertTrue(wrong.err().contains("must be like log-3-2-2-synced"), wrong.err());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "load --rate 1k/s, log-3-2-2-synced-hosts, 1",
+    "run, log-3-2-2-synced-processes, 1",
+    "load --rate 1k/s --processes 3, log-3-2-2-synced-processes, 0",
+    "load --rate 1k/s --zones rack, log-3-2-2-synced-processes, 0",
+    "load --rate 1k/s --loopback, log-3-2-2-synced-loopback, 0",
+    "load --rate 1k/s, log-3-2-2-synced, 0"
+  })
+  void shouldNotDropTheTunedPlacementInSilence(String command, String label, int notes)
+      throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("tuned.yaml"), "replication: " + label + "\nvariant: group\n");
+    List<String> words = new ArrayList<>(List.of(command.split(" ")));
+    words.addAll(
+        List.of("--tuned=" + file, "--dry-run", "--json", "--dir=" + folder.resolve("data")));
+    Invocation dry = Invocation.of(words.toArray(String[]::new));
+    assertTrue(dry.out().startsWith("{"), dry.err());
+    assertEquals(
+        notes, dry.err().lines().filter(it -> it.contains("where the replicas run")).count());
+  }
+
   @Test
   void shouldNameFileLineAndKeyOfAWrongSetting() throws IOException {
     Path file = Files.writeString(folder.resolve("t.yaml"), "variant: async\nlagNs: 30ms\n");
