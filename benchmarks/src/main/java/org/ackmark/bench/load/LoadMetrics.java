@@ -47,6 +47,7 @@ record LoadMetrics(
     implements ObservationFactory.Attempt {
   static final String BENCHMARK = Point.LOAD;
   static final String CAPACITY = "capacityPerSecond";
+  static final String FASTEST = "responseMinNs";
 
   /** The time that the device needed for the window's records, of a log that never syncs. */
   static final String WRITE_BACK = "writeBackNs";
@@ -151,7 +152,11 @@ record LoadMetrics(
   }
 
   private RateVerdict verdict() {
-    return new RateVerdict(ratePerSecond, load.offered(), load.acknowledgedInTime());
+    return new RateVerdict(
+        ratePerSecond,
+        load.offered(),
+        load.acknowledgedInTime(),
+        load.counts().getOrDefault(FASTEST, 0L));
   }
 
   private Optional<String> slowWriteBack() {

@@ -11,13 +11,15 @@ import java.util.Locale;
  * records or one second's worth of records, whichever is smaller.
  *
  * <p>Some records are always in flight, so the limit is never set below ten records or below 50 ms'
- * worth of records.
+ * worth of records. Those that even the fastest response could not have acknowledged in time, as
+ * over a long network link, are allowed in addition.
  *
  * @param ratePerSecond the target rate
  * @param offered number of records due in the window
  * @param acknowledged number of records acknowledged in the window, or while its last burst drains
+ * @param fastestNs the shortest response time
  */
-record RateVerdict(long ratePerSecond, long offered, long acknowledged) {
+record RateVerdict(long ratePerSecond, long offered, long acknowledged, long fastestNs) {
   private static final long LATE_PERCENT = 1;
 
   /** A log that acknowledges ten records at once always has up to ten in flight. */
@@ -36,7 +38,18 @@ record RateVerdict(long ratePerSecond, long offered, long acknowledged) {
 
   private long allowed() {
     long usual = Math.min(offered * LATE_PERCENT / 100, ratePerSecond);
-    return Math.max(usual, Math.max(ratePerSecond / SHORT_PER_SECOND, ALWAYS_ALLOWED));
+    return Math.max(usual, Math.max(ratePerSecond / SHORT_PER_SECOND, ALWAYS_ALLOWED))
+        + inTransit();
+  }
+
+  /**
+   * Returns the rate times the fastest response (Little's law), plus three standard deviations of
+   * random arrivals. A log that stalls throughout the window has no fast response either, so the
+   * mean is limited to what it did acknowledge.
+   */
+  private long inTransit() {
+    long mean = Math.min((long) (fastestNs / 1e9 * ratePerSecond), acknowledged);
+    return mean + Math.round(3 * Math.sqrt((double) mean));
   }
 
   /** Describes how the load missed its rate. */

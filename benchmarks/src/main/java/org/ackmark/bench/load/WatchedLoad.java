@@ -96,6 +96,7 @@ final class WatchedLoad implements Load {
     Map<Slo.Statistic, SlowCommits> slow = slow(response.latency());
     Map<String, Long> counts = counts(slow.get(Slo.Statistic.P999), writeBackNs);
     counts.put("clampedValues", service.clampedCount() + response.clampedCount());
+    counts.put(LoadMetrics.FASTEST, response.nsOfShare(0));
     long windowNs = loads.getFirst().windowNs();
     Readings readings =
         sample

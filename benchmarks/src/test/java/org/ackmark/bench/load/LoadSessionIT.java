@@ -67,6 +67,7 @@ class LoadSessionIT {
             .keySet()
             .containsAll(
                 List.of(
+                    "responseMinNs",
                     "responseP50Ns",
                     "responseMaxNs",
                     "achievedPerSecond",

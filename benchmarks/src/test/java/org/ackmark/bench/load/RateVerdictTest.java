@@ -25,12 +25,26 @@ class RateVerdictTest {
   })
   void shouldMissARateThatIsOnePercentOrOneSecondBehind(
       long rate, long offered, long acknowledged, boolean missed) {
-    assertEquals(missed, new RateVerdict(rate, offered, acknowledged).missed());
+    assertEquals(missed, new RateVerdict(rate, offered, acknowledged, 0).missed());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2000, 1840, 80, false", // 80 ms of records are on the link
+    "2000, 1840, 0, true", // the same records in a queue
+    "2000, 1656, 80, true", // on that link, and 10 % too slow
+    "100, 52, 300, false", // 30 records on average, and more by chance
+    "2000, 0, 1000, true", // it stalled throughout
+    "100, 3, 300, true", // each record waits for a sync of its own
+  })
+  void shouldNotTakeRecordsOnALongLinkForABacklog(
+      long rate, long inOneSecond, long fastestMs, boolean missed) {
+    assertEquals(missed, new RateVerdict(rate, rate, inOneSecond, fastestMs * 1_000_000).missed());
   }
 
   @Test
   void shouldReportTheBacklog() {
-    String reason = new RateVerdict(10_000, 50_000, 45_000).reason();
+    String reason = new RateVerdict(10_000, 50_000, 45_000, 0).reason();
     assertTrue(reason.contains("90.0 %") && reason.contains("5,000 records, or 0.50 s"), reason);
   }
 
@@ -48,7 +62,7 @@ class RateVerdictTest {
         doneNs = Math.max(doneNs, bursts.timeOf(1e6 * offered)) + 1e9 / capacity;
         inTime += doneNs <= windowNs + bursts.drainNs(windowNs) ? 1 : 0;
       }
-      assertEquals(capacity < 1000, new RateVerdict(1000, offered, inTime).missed());
+      assertEquals(capacity < 1000, new RateVerdict(1000, offered, inTime, 0).missed());
     }
   }
 }
