@@ -120,6 +120,8 @@ public enum Metric {
   RESPONSE_P99_NS("responseP99Ns", "ns", Use.GATED),
   RESPONSE_P999_NS("responseP999Ns", "ns", Use.GATED),
   RESPONSE_MAX_NS("responseMaxNs", "ns", Use.EXPORTED),
+  /** Includes the warm-up, so that a stall at the start of the window does not raise it. */
+  FASTEST_RESPONSE_NS("fastestResponseNs", "ns", Use.STORED),
   OFFERED_PER_SECOND("offeredPerSecond", "commits/s", Use.EXPORTED),
   ACHIEVED_PER_SECOND("achievedPerSecond", "commits/s", Use.EXPORTED),
 

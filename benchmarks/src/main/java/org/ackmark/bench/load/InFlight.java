@@ -47,6 +47,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
   private final LatencyRecorder response;
   private final LongestSpans slowest = new LongestSpans(MAX_SLOW);
   private long acknowledgedInTime;
+  private long fastestNs = Long.MAX_VALUE;
 
   private volatile long acknowledged; // written under this
   private volatile Throwable failure;
@@ -90,8 +91,8 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
   }
 
   /**
-   * Resets all counts. No record may be in flight. Acknowledgements after the end of the window are
-   * timed, but do not count for the rate.
+   * Resets the counts of a window. No record may be in flight. Acknowledgements after the end of
+   * the window are timed, but do not count for the rate.
    */
   void begin(LongSupplier windowEndNs, long seed) {
     sizes = group.draws(seed);
@@ -148,6 +149,7 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
       if (cause == null) {
         service.committed(sentNs + clockOffsetNs, nowNs + clockOffsetNs);
         response.record(nowNs - intended);
+        fastestNs = Math.min(fastestNs, nowNs - intended);
         boolean sentLate = sentNs - intended > nowNs - sentNs && inFront < bound / 2;
         slowest.add(intended, nowNs, sentLate ? SlowCommits.SENT_LATE : inFront);
         acknowledgedInTime += nowNs <= endNs.getAsLong() ? 1 : 0;
@@ -188,6 +190,11 @@ final class InFlight implements OpenLoop.Sender, AutoCloseable {
   /** Returns how many records were acknowledged before the end of the window. */
   long acknowledgedInTime() {
     return acknowledgedInTime;
+  }
+
+  /** Returns the shortest response time of all windows so far; the largest long without any. */
+  long fastestNs() {
+    return fastestNs;
   }
 
   long blockedSends() {

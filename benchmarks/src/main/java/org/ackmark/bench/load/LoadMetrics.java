@@ -47,7 +47,6 @@ record LoadMetrics(
     implements ObservationFactory.Attempt {
   static final String BENCHMARK = Point.LOAD;
   static final String CAPACITY = "capacityPerSecond";
-  static final String FASTEST = "responseMinNs";
 
   /** The time that the device needed for the window's records, of a log that never syncs. */
   static final String WRITE_BACK = "writeBackNs";
@@ -156,7 +155,7 @@ record LoadMetrics(
         ratePerSecond,
         load.offered(),
         load.acknowledgedInTime(),
-        load.counts().getOrDefault(FASTEST, 0L));
+        load.counts().getOrDefault(Metric.FASTEST_RESPONSE_NS.label(), 0L));
   }
 
   private Optional<String> slowWriteBack() {

@@ -17,7 +17,7 @@ import java.util.Locale;
  * @param ratePerSecond the target rate
  * @param offered number of records due in the window
  * @param acknowledged number of records acknowledged in the window, or while its last burst drains
- * @param fastestNs the shortest response time
+ * @param fastestNs the shortest response time, including the warm-up
  */
 record RateVerdict(long ratePerSecond, long offered, long acknowledged, long fastestNs) {
   private static final long LATE_PERCENT = 1;
@@ -38,18 +38,14 @@ record RateVerdict(long ratePerSecond, long offered, long acknowledged, long fas
 
   private long allowed() {
     long usual = Math.min(offered * LATE_PERCENT / 100, ratePerSecond);
-    return Math.max(usual, Math.max(ratePerSecond / SHORT_PER_SECOND, ALWAYS_ALLOWED))
-        + inTransit();
+    long floor = Math.max(ratePerSecond / SHORT_PER_SECOND, ALWAYS_ALLOWED);
+    long chance = Math.round(3 * Math.sqrt((double) inTransit())); // of random arrivals
+    return inTransit() + Math.max(usual, Math.max(floor, chance));
   }
 
-  /**
-   * Returns the rate times the fastest response (Little's law), plus three standard deviations of
-   * random arrivals. A log that stalls throughout the window has no fast response either, so the
-   * mean is limited to what it did acknowledge.
-   */
+  /** By Little's law, but no more than the log has shown that it acknowledges. */
   private long inTransit() {
-    long mean = Math.min((long) (fastestNs / 1e9 * ratePerSecond), acknowledged);
-    return mean + Math.round(3 * Math.sqrt((double) mean));
+    return Math.min((long) (fastestNs / 1e9 * ratePerSecond), acknowledged);
   }
 
   /** Describes how the load missed its rate. */

@@ -96,7 +96,6 @@ final class WatchedLoad implements Load {
     Map<Slo.Statistic, SlowCommits> slow = slow(response.latency());
     Map<String, Long> counts = counts(slow.get(Slo.Statistic.P999), writeBackNs);
     counts.put("clampedValues", service.clampedCount() + response.clampedCount());
-    counts.put(LoadMetrics.FASTEST, response.nsOfShare(0));
     long windowNs = loads.getFirst().windowNs();
     Readings readings =
         sample
@@ -134,6 +133,11 @@ final class WatchedLoad implements Load {
     if (pageReports > 0 && log.recycles()) { // else the log itself may have freed the memory
       counts.put(UsualConditions.PAGE_REPORT_STALL, calls.maxNs());
     }
+    loads.stream()
+        .mapToLong(it -> it.inFlight().fastestNs())
+        .filter(ns -> ns != Long.MAX_VALUE)
+        .min()
+        .ifPresent(ns -> counts.put(Metric.FASTEST_RESPONSE_NS.label(), ns));
     counts.put("blockedSends", sum(InFlight::blockedSends));
     counts.put("blockedNs", sum(InFlight::blockedNs));
     counts.put("recordsGivenUp", sum(InFlight::givenUp));

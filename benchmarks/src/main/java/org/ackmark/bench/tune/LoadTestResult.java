@@ -7,6 +7,7 @@ import org.ackmark.bench.load.RateTrial;
 import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.Latency;
+import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Status;
 import org.ackmark.results.latency.LatencyHistogram;
@@ -67,9 +68,10 @@ record LoadTestResult(
   static LoadTestResult of(RateTrial trial, Optional<Slo> slo, LatencyHistogram histogram) {
     Observation observation = trial.observation();
     double behind = observation.metrics().getOrDefault("recordsBehind", 0.0);
+    long fastestNs = (long) Metric.FASTEST_RESPONSE_NS.of(observation).orElse(0);
     boolean held =
         observation.status() == Status.MISSED
-            ? isAllowedStall(1e9 * behind / trial.ratePerSecond(), trial.response(), slo)
+            ? isAllowedStall(1e9 * behind / trial.ratePerSecond(), trial.response(), fastestNs, slo)
             : observation.status() == Status.OK || observation.status() == Status.DISTURBED;
     return new LoadTestResult(
         observation.block(),
@@ -87,10 +89,13 @@ record LoadTestResult(
   /**
    * Returns whether a backlog at the end of the window is a short stall that the bounds allow, and
    * no overload. The same stall a moment earlier would count only in the response times.
+   *
+   * @param fastestNs the part of every response that is no waiting, such as a round trip
    */
-  static boolean isAllowedStall(double backlogNs, Latency response, Optional<Slo> slo) {
+  static boolean isAllowedStall(
+      double backlogNs, Latency response, long fastestNs, Optional<Slo> slo) {
     return response.p50Ns() != null
-        && STALL_FACTOR * response.p50Ns() < backlogNs
+        && STALL_FACTOR * (response.p50Ns() - fastestNs) < backlogNs - fastestNs
         && slo.filter(s -> s.terms().stream().anyMatch(t -> backlogNs < t.limitNs())).isPresent();
   }
 
@@ -110,7 +115,11 @@ record LoadTestResult(
   LoadTestResult under(Slo looser) {
     return !failed()
             && !lagged
-            && isAllowedStall((double) ns(Slo.Statistic.MAX), response, Optional.of(looser))
+            && isAllowedStall(
+                (double) ns(Slo.Statistic.MAX),
+                response,
+                histogram == null ? 0 : histogram.nsOfShare(0),
+                Optional.of(looser))
         ? withProblem(null)
         : this;
   }

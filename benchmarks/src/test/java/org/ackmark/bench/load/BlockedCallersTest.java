@@ -12,6 +12,7 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.SimDisk;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,6 +44,22 @@ class BlockedCallersTest {
       assertTrue(
           inFlight.slowest().spans().stream().allMatch(span -> span.note() < CALLERS),
           "no more may be in flight than there are callers");
+    }
+  }
+
+  @Test
+  void shouldNotTakeAStalledWindowForTheFastestResponse() throws IOException {
+    SystemTicker ticker = new SystemTicker();
+    long hourNs = 3_600_000_000_000L;
+    Wal log = Wal.open(new SimDisk("log"), GROUP);
+    try (log;
+        InFlight inFlight = TestedFlight.on(log, ticker, ThreadKind.CALLBACKS, 1).inFlight()) {
+      for (long lateNs : new long[] {0, hourNs}) { // the warm-up, and then the window
+        inFlight.begin(() -> Long.MAX_VALUE, 0);
+        inFlight.send(ticker.nowNs() - lateNs);
+        inFlight.drain();
+      }
+      assertTrue(inFlight.fastestNs() < hourNs);
     }
   }
 

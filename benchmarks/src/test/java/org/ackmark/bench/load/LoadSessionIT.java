@@ -67,7 +67,7 @@ class LoadSessionIT {
             .keySet()
             .containsAll(
                 List.of(
-                    "responseMinNs",
+                    "fastestResponseNs",
                     "responseP50Ns",
                     "responseMaxNs",
                     "achievedPerSecond",

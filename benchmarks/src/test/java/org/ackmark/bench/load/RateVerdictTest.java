@@ -33,7 +33,7 @@ class RateVerdictTest {
     "2000, 1840, 80, false", // 80 ms of records are on the link
     "2000, 1840, 0, true", // the same records in a queue
     "2000, 1656, 80, true", // on that link, and 10 % too slow
-    "100, 52, 300, false", // 30 records on average, and more by chance
+    "100, 55, 300, false", // 30 records on average, and more by chance
     "2000, 0, 1000, true", // it stalled throughout
     "100, 3, 300, true", // each record waits for a sync of its own
   })

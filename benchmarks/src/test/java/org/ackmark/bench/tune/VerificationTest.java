@@ -84,10 +84,19 @@ class VerificationTest {
   void shouldDistinguishAFinalStallFromAnOverload() {
     Latency stalled = new Latency(MS / 5, 55 * MS, null, 60 * MS, "too few values");
     Latency overloaded = new Latency(30 * MS, 59 * MS, null, 60 * MS, "too few values");
-    assertTrue(LoadTestResult.isAllowedStall(60 * MS, stalled, EASY.slo()));
-    assertFalse(LoadTestResult.isAllowedStall(60 * MS, overloaded, EASY.slo()));
-    assertFalse(LoadTestResult.isAllowedStall(300 * MS, stalled, EASY.slo()));
-    assertFalse(LoadTestResult.isAllowedStall(60 * MS, stalled, Optional.empty()));
+    assertTrue(LoadTestResult.isAllowedStall(60 * MS, stalled, 0, EASY.slo()));
+    assertFalse(LoadTestResult.isAllowedStall(60 * MS, overloaded, 0, EASY.slo()));
+    assertFalse(LoadTestResult.isAllowedStall(300 * MS, stalled, 0, EASY.slo()));
+    assertFalse(LoadTestResult.isAllowedStall(60 * MS, stalled, 0, Optional.empty()));
+  }
+
+  @Test
+  void shouldNotTakeALongLinkForAnOverload() {
+    Optional<Slo> slo = Optional.of(Slo.parse("max<1s"));
+    Latency stalled = new Latency(81 * MS, 190 * MS, null, 200 * MS, "too few values");
+    Latency overloaded = new Latency(140 * MS, 199 * MS, null, 200 * MS, "too few values");
+    assertTrue(LoadTestResult.isAllowedStall(200 * MS, stalled, 80 * MS, slo));
+    assertFalse(LoadTestResult.isAllowedStall(200 * MS, overloaded, 80 * MS, slo));
   }
 
   @Test

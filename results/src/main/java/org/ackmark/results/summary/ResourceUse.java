@@ -102,10 +102,12 @@ record ResourceUse(
   }
 
   private static boolean isSaturated(Observation window) {
+    double inTransit =
+        Metric.FASTEST_RESPONSE_NS.of(window).orElse(0) / Math.max(1, window.durationNs());
     return window.point().offeredPerSecond() == 0
         || window.status() == Status.MISSED
         || Metric.ACHIEVED_PER_SECOND.of(window).orElse(0)
-            < KEPT_RATE * Metric.OFFERED_PER_SECOND.of(window).orElse(0);
+            < KEPT_RATE * (1 - inTransit) * Metric.OFFERED_PER_SECOND.of(window).orElse(0);
   }
 
   /** By Little's law. Reads take the writers' time too, so then only the median is known. */

@@ -272,5 +272,9 @@ class BottleneckTest {
     window.more.put(Metric.OFFERED_PER_SECOND, 12_000.0);
     window.more.put(Metric.ACHIEVED_PER_SECOND, 12_000.0);
     assertNames(Cause.UNKNOWN);
+    window.more.put(Metric.ACHIEVED_PER_SECOND, 11_000.0);
+    assertNames(Cause.ONE_CORE);
+    window.more.put(Metric.FASTEST_RESPONSE_NS, 0.08 * window.stored().durationNs());
+    assertNames(Cause.UNKNOWN); // the missing records are still in transit
   }
 }
