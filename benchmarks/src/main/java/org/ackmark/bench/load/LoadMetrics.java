@@ -151,11 +151,18 @@ record LoadMetrics(
   }
 
   private RateVerdict verdict() {
-    return new RateVerdict(
-        ratePerSecond,
-        load.offered(),
-        load.acknowledgedInTime(),
-        load.counts().getOrDefault(Metric.FASTEST_RESPONSE_NS.label(), 0L));
+    return new RateVerdict(ratePerSecond, load.offered(), load.acknowledgedInTime(), transitNs());
+  }
+
+  /**
+   * Returns how long a commit can take without any backlog: the fastest response, after the sync
+   * that was already in progress. Only between replicas can a response be much longer than a sync.
+   */
+  private long transitNs() {
+    long fastestNs = load.counts().getOrDefault(Metric.FASTEST_RESPONSE_NS.label(), 0L);
+    long syncNs =
+        log.replication().isEmpty() ? fastestNs : result().readings().count(Metric.MEAN_SYNC_NS);
+    return fastestNs + Math.min(fastestNs, syncNs);
   }
 
   private Optional<String> slowWriteBack() {

@@ -11,15 +11,14 @@ import java.util.Locale;
  * records or one second's worth of records, whichever is smaller.
  *
  * <p>Some records are always in flight, so the limit is never set below ten records or below 50 ms'
- * worth of records. Those that even the fastest response could not have acknowledged in time, as
- * over a long network link, are allowed in addition.
+ * worth of records. Those that are still in transit, on a long link or a slow disk, do not count.
  *
  * @param ratePerSecond the target rate
  * @param offered number of records due in the window
  * @param acknowledged number of records acknowledged in the window, or while its last burst drains
- * @param fastestNs the shortest response time, including the warm-up
+ * @param transitNs how long a commit can take without any backlog
  */
-record RateVerdict(long ratePerSecond, long offered, long acknowledged, long fastestNs) {
+record RateVerdict(long ratePerSecond, long offered, long acknowledged, long transitNs) {
   private static final long LATE_PERCENT = 1;
 
   /** A log that acknowledges ten records at once always has up to ten in flight. */
@@ -38,14 +37,14 @@ record RateVerdict(long ratePerSecond, long offered, long acknowledged, long fas
 
   private long allowed() {
     long usual = Math.min(offered * LATE_PERCENT / 100, ratePerSecond);
-    long floor = Math.max(ratePerSecond / SHORT_PER_SECOND, ALWAYS_ALLOWED);
     long chance = Math.round(3 * Math.sqrt((double) inTransit())); // of random arrivals
-    return inTransit() + Math.max(usual, Math.max(floor, chance));
+    long late = Math.max(usual, Math.max(ratePerSecond / SHORT_PER_SECOND, chance));
+    return Math.max(inTransit() + late, ALWAYS_ALLOWED);
   }
 
   /** By Little's law, but no more than the log has shown that it acknowledges. */
   private long inTransit() {
-    return Math.min((long) (fastestNs / 1e9 * ratePerSecond), acknowledged);
+    return Math.min((long) (transitNs / 1e9 * ratePerSecond), acknowledged);
   }
 
   /** Describes how the load missed its rate. */

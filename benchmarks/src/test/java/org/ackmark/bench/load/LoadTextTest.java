@@ -124,6 +124,17 @@ class LoadTextTest {
     return new RateTrial(metrics.observation(new Floors(List.of()), null), false);
   }
 
+  @Test
+  void shouldNotMissARateForTheTwoSyncsOfASlowDisk() {
+    long rate = 2_000;
+    long inTime = 5 * rate - 400; // 200 ms of records
+    assertEquals(Status.MISSED, trial(rate, inTime, RESPONSE, List.of()).observation().status());
+    counts = Map.of(Metric.FASTEST_RESPONSE_NS.label(), 100_000_000L);
+    assertEquals(Status.OK, trial(rate, inTime, RESPONSE, List.of()).observation().status());
+    assertEquals(
+        Status.MISSED, trial(rate, inTime - 200, RESPONSE, List.of()).observation().status());
+  }
+
   private String render(OptionalLong found, RateTrial... trials) {
     return render(120, found, trials);
   }

@@ -38,8 +38,8 @@ class RateVerdictTest {
     "100, 3, 300, true", // each record waits for a sync of its own
   })
   void shouldNotTakeRecordsOnALongLinkForABacklog(
-      long rate, long inOneSecond, long fastestMs, boolean missed) {
-    assertEquals(missed, new RateVerdict(rate, rate, inOneSecond, fastestMs * 1_000_000).missed());
+      long rate, long inOneSecond, long transitMs, boolean missed) {
+    assertEquals(missed, new RateVerdict(rate, rate, inOneSecond, transitMs * 1_000_000).missed());
   }
 
   @Test
