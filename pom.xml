@@ -34,7 +34,6 @@
     <!-- The build's folder in each module; the profile build-only moves it. -->
     <ackmark.target>target</ackmark.target>
     <buildOnly>false</buildOnly>
-    <ackmark.look-for-jdk>none</ackmark.look-for-jdk>
     <!-- The commit that is built; `ackmark package` names it, and git tells it in a checkout. -->
     <ackmark.commit/>
     <!-- The JUnit tags of the tests that run; the profile deep runs all. -->
@@ -54,9 +53,9 @@
          and expected text must not depend on the width of a terminal. -->
     <ackmark.hidden-from-tests>COLUMNS,GITHUB_ACTIONS,GITHUB_STEP_SUMMARY</ackmark.hidden-from-tests>
 
-    <archunit.version>1.5.0</archunit.version>
-    <chronicle-bytes.version>2026.4</chronicle-bytes.version>
-    <chronicle-core.version>2026.4</chronicle-core.version>
+    <archunit.version>1.5.1</archunit.version>
+    <chronicle-bytes.version>2026.5</chronicle-bytes.version>
+    <chronicle-core.version>2026.7</chronicle-core.version>
     <commons-codec.version>1.23.0</commons-codec.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-io.version>2.22.0</commons-io.version>
@@ -64,20 +63,22 @@
     <commons-statistics.version>1.2</commons-statistics.version>
     <fray.version>0.9.2</fray.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
+    <!-- Only for plugins and third-party logs. -->
+    <jackson2.version>2.23.1</jackson2.version>
     <jmh.version>1.37</jmh.version>
-    <json-schema-validator.version>1.5.9</json-schema-validator.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <junit.version>6.1.3</junit.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <ratis.version>3.3.0</ratis.version>
     <ratis-thirdparty.version>1.1.0</ratis-thirdparty.version>
     <record-builder.version>52</record-builder.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <surefire.version>3.6.1</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
 
-    <error-prone.version>2.52.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <error-prone.matters-of-taste>-Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:ThreadPriorityCheck:OFF</error-prone.matters-of-taste>
     <!-- Text is the same wherever it is made: %s writes whole numbers, Locale.ROOT is for other formats and for case. -->
     <error-prone.one-locale>-Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</error-prone.one-locale>
@@ -87,9 +88,16 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson2.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -310,7 +318,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
         </plugin>
         <!-- Integration tests, *IT: processes, sockets, mounts, whole runs and long searches. Without the profile
              deep, only the module benchmarks has any. -->
@@ -363,7 +371,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <!-- Unit tests, *Test: `mvn test`. -->
         <plugin>
@@ -389,28 +397,24 @@
           </configuration>
         </plugin>
         <plugin>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.3.0</version>
-        </plugin>
-        <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
         </plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
-          <version>2.9.1</version>
+          <version>2.9.3</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <!-- It also removes unused imports. -->
@@ -451,36 +455,26 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Without a JDK 25 the launcher says what to install. The next step fails, unless toolchains.xml names one. -->
+      <!-- The launcher checks the same versions. -->
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <inherited>false</inherited>
+        <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <id>look-for-a-JDK-25</id>
-            <phase>${ackmark.look-for-jdk}</phase>
+            <id>tools</id>
             <goals>
-              <goal>exec</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <executable>bash</executable>
-              <commandlineArgs>-c "./ackmark --java-home >/dev/null || true"</commandlineArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Maven may run on an older Java: it looks on this machine for a JDK 25 to compile and test with. -->
-      <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>needs-a-JDK-25-or-newer-on-this-machine</id>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,)</version>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Ackmark needs Maven 3.10 or newer, but this is ${maven.version}. See https://maven.apache.org/install.html</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Maven must run on a JDK 25 or newer, but runs on Java ${java.version}. Run: export JAVA_HOME=$(./ackmark --java-home)</message>
+                </requireJavaVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -501,19 +495,6 @@
       <properties>
         <ackmark.target>target/launcher</ackmark.target>
         <maven.test.skip>true</maven.test.skip>
-      </properties>
-    </profile>
-
-    <profile>
-      <id>older-java</id>
-      <activation>
-        <jdk>(,25)</jdk>
-        <os>
-          <family>unix</family>
-        </os>
-      </activation>
-      <properties>
-        <ackmark.look-for-jdk>validate</ackmark.look-for-jdk>
       </properties>
     </profile>
 
@@ -728,21 +709,6 @@
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <arg>-Xplugin:ErrorProne ${error-prone.matters-of-taste} ${error-prone.one-locale} -XepExcludedPaths:.*/generated(-test)?-sources/.*</arg>
-                  <!-- For the javac that Maven forks if it runs on an older Java itself; otherwise .mvn/jvm.config applies. -->
-                  <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J-XX:+UseParallelGC</arg>
-                  <arg>-J-XX:ErgoHeapSizeLimit=2g</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                  <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -766,9 +732,6 @@
                 </goals>
                 <configuration>
                   <rules>
-                    <requireMavenVersion>
-                      <version>[3.6.3,)</version>
-                    </requireMavenVersion>
                     <dependencyConvergence/>
                     <banDuplicatePomDependencyVersions/>
                   </rules>
@@ -796,21 +759,6 @@
               </execution>
             </executions>
           </plugin>
-        </plugins>
-      </build>
-    </profile>
-
-    <!-- google-java-format parses only what the compiler of Maven's own JVM knows. -->
-    <profile>
-      <id>format-check</id>
-      <activation>
-        <jdk>[25,)</jdk>
-        <property>
-          <name>!buildOnly</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
@@ -819,40 +767,6 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>format-check-skipped</id>
-      <activation>
-        <jdk>(,25)</jdk>
-        <property>
-          <name>!buildOnly</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <inherited>false</inherited>
-                <id>say-that-the-format-check-is-skipped</id>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <rules>
-                    <requireJavaVersion>
-                      <version>[25,)</version>
-                      <level>WARN</level>
-                      <message>FORMAT CHECK SKIPPED: google-java-format needs Maven itself to run on a JDK 25, but it runs on Java ${java.version}. To check the format, set JAVA_HOME to a JDK 25.</message>
-                    </requireJavaVersion>
-                  </rules>
-                </configuration>
               </execution>
             </executions>
           </plugin>

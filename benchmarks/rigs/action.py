@@ -29,7 +29,7 @@ POM = """<project><modelVersion>4.0.0</modelVersion>
 <dependencies><dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId>
 <version>1.37</version></dependency></dependencies>
 <build><plugins><plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
-<plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.0</version><executions><execution>
+<plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version><executions><execution>
 <goals><goal>shade</goal></goals><configuration><finalName>benchmarks</finalName><transformers>
 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
 <mainClass>org.openjdk.jmh.Main</mainClass></transformer></transformers></configuration>

@@ -20,11 +20,11 @@ import java.nio.file.*;
 
 public class Parse {
   public static void main(String[] args) throws Exception {
-    var mapper = new com.fasterxml.jackson.databind.ObjectMapper();
+    var mapper = new tools.jackson.databind.ObjectMapper();
     long fields = 0;
     for (Path file : Files.walk(Path.of(args[0])).filter(Files::isRegularFile).toList()) {
-      for (var trees = mapper.readerFor(com.fasterxml.jackson.databind.JsonNode.class)
-          .<com.fasterxml.jackson.databind.JsonNode>readValues(Files.readAllBytes(file)); trees.hasNext(); ) {
+      for (var trees = mapper.readerFor(tools.jackson.databind.JsonNode.class)
+          .<tools.jackson.databind.JsonNode>readValues(Files.readAllBytes(file)); trees.hasNext(); ) {
         fields += trees.next().size();
       }
     }

@@ -1,5 +1,5 @@
 # For changes to Ackmark: fails a pull request that makes one of its logs slower on your own disk. For your own disk, setting
-# or log there is ackmark-watch.yml. Needs a self-hosted runner with Linux, a JDK 25 and Maven,
+# or log there is ackmark-watch.yml. Needs a self-hosted runner with Linux, a JDK 25 and Maven 3.10,
 # which runs nothing else meanwhile; set TARGET_DIR to a folder on the disk that counts.
 #
 # NOT FOR A PUBLIC REPOSITORY: whoever opens a pull request from a fork runs their own code on your runner, and what it leaves

@@ -1,4 +1,4 @@
-# See benchmarks/docs/ci.md. The runner needs Linux, Maven and a JDK 25, which GitHub's Ubuntu images have.
+# See benchmarks/docs/ci.md. The runner needs Linux, Maven 3.10 and a JDK 25.
 name: Track performance with Ackmark
 description: Fails a pull request or a nightly run if JMH benchmarks or a log have become slower.
 inputs:

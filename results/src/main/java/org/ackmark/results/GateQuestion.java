@@ -1,7 +1,7 @@
 package org.ackmark.results;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a run of several builds was asked to decide. It is stored with the run's profile, but is no
@@ -21,9 +21,9 @@ public record GateQuestion(Double marginPercent, long timeLimitNs, int blocksPer
   public static GateQuestion of(Run run) {
     JsonNode profile = run.profile();
     return new GateQuestion(
-        profile.has(MARGIN) ? profile.get(MARGIN).asDouble() : null,
-        profile.path(TIME_LIMIT).asLong(),
-        Math.max(1, profile.path(BLOCKS_PER_JVM).asInt()));
+        profile.has(MARGIN) ? profile.get(MARGIN).asDouble(0) : null,
+        profile.path(TIME_LIMIT).asLong(0),
+        Math.max(1, profile.path(BLOCKS_PER_JVM).asInt(0)));
   }
 
   public void putInto(ObjectNode profile) {

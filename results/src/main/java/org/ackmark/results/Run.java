@@ -1,9 +1,9 @@
 package org.ackmark.results;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The configuration and status of a benchmark run, stored in {@code run.json}.
@@ -136,8 +136,8 @@ public record Run(
   /** Returns the metric that the profile declares for a variant, else commits per second. */
   public Metric primaryMetric(String variant) {
     for (JsonNode declared : profile.path("variants")) {
-      if (declared.path("label").asText().equals(variant)) {
-        return Metric.labelled(declared.path("primaryMetric").asText())
+      if (declared.path("label").asString("").equals(variant)) {
+        return Metric.labelled(declared.path("primaryMetric").asString(""))
             .orElse(Metric.COMMITS_PER_SECOND);
       }
     }
@@ -150,7 +150,7 @@ public record Run(
   public boolean claimsFigures() {
     String unlessSaid =
         profileName.equals(SMOKE) ? NO_FIGURES : ""; // older smoke runs lack the key
-    return !profile.path("figures").asText(unlessSaid).equals(NO_FIGURES);
+    return !profile.path("figures").asString(unlessSaid).equals(NO_FIGURES);
   }
 
   public List<Arm> arms(Arm.Role role) {
@@ -166,8 +166,8 @@ public record Run(
   /** Returns the variant behind a label of the profile, or the label itself if there is none. */
   public String variantOf(String label) {
     for (var setup : profile.path("variants")) {
-      if (setup.path("label").asText().equals(label)) {
-        return setup.path("variant").asText(label);
+      if (setup.path("label").asString("").equals(label)) {
+        return setup.path("variant").asString(label);
       }
     }
     return label;

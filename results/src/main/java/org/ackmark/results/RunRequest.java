@@ -1,9 +1,9 @@
 package org.ackmark.results;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What the user of a run chose, from which the axis of a sweep follows. It is stored with the run's
@@ -26,26 +26,24 @@ public record RunRequest(
   public static final RunRequest NONE =
       new RunRequest(List.of(), List.of(), false, List.of(), List.of());
 
-  private static final JsonMapper JSON = new JsonMapper();
-
   public static RunRequest of(Run run) {
     JsonNode stored = run.profile().path(FIELD);
     return stored.isObject()
         ? new RunRequest(
             texts(stored.path("keys")),
             texts(stored.path("listed")),
-            stored.path("ownProfile").asBoolean(),
+            stored.path("ownProfile").asBoolean(false),
             texts(stored.path("disks")),
             texts(stored.path("earlierRuns")))
         : OlderFiles.request(run);
   }
 
   private static List<String> texts(JsonNode list) {
-    return list.valueStream().map(JsonNode::asText).toList();
+    return list.valueStream().map(it -> it.asString("")).toList();
   }
 
   public void putInto(ObjectNode profile) {
-    profile.set(FIELD, JSON.valueToTree(this));
+    profile.set(FIELD, JsonMapper.shared().valueToTree(this));
   }
 
   public boolean sets(String key) {

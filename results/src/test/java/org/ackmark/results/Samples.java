@@ -1,7 +1,5 @@
 package org.ackmark.results;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +12,8 @@ import org.ackmark.results.environment.Kernel;
 import org.ackmark.results.environment.Memory;
 import org.ackmark.results.environment.NetworkInterface;
 import org.ackmark.results.environment.Target;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Results as a run might record them. */
 public final class Samples {

@@ -96,7 +96,7 @@ public final class WorkloadOption {
               + " program.");
     }
     remarks.forEach(remark -> style.wrapped(remark, 0).forEach(notes::println));
-    return options;
+    return List.copyOf(options);
   }
 
   private void take(Parameter<?> parameter, Object value, String phrase) {

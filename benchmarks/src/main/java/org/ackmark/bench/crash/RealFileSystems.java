@@ -126,6 +126,6 @@ final class RealFileSystems {
                   : new PowerLab(seed, budget, spec, folder, failed);
       labs.add(new LabWork<>(title(kind, spec), lab, subjects, kind, spec.type().text()));
     }
-    return labs;
+    return List.copyOf(labs);
   }
 }

@@ -1,8 +1,7 @@
 package org.ackmark.bench.floor;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,9 +14,11 @@ import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.process.Tool;
 import org.ackmark.bench.process.ToolException;
 import org.ackmark.results.Quartiles;
+import org.ackmark.results.json.PlainJson;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Validates Ackmark's disk probe against fio, if fio is installed. The probe and fio run
@@ -30,7 +31,6 @@ record FioCheck(Path directory, Disk disk, long sliceMs, int pairs) {
   private static final int SIZE_BYTES = ProbePlan.USUAL_SIZE_BYTES;
   static final int PAIRS = 9;
   private static final Duration TIMEOUT = Duration.ofMinutes(2); // in addition to the slice
-  private static final JsonMapper JSON = new JsonMapper();
 
   /** Methods of the probe with the options by which fio makes the same calls. */
   private static final List<Job> JOBS =
@@ -122,12 +122,13 @@ record FioCheck(Path directory, Disk disk, long sliceMs, int pairs) {
   /** Returns the operations per second in fio's output, which may have notes before the JSON. */
   static double opsPerSecond(String output) throws IOException, FioException {
     int start = output.indexOf('{');
-    JsonNode job = start < 0 ? null : JSON.readTree(output.substring(start)).at("/jobs/0");
+    byte[] json = output.substring(Math.max(0, start)).getBytes(StandardCharsets.UTF_8);
+    JsonNode job = start < 0 ? null : PlainJson.read(json, JsonNode.class).at("/jobs/0");
     if (job == null || job.path("error").asInt(-1) != 0) {
       String reason = output.strip().lines().findFirst().orElse("no output");
       throw new FioException("fio reported an error: " + reason);
     }
-    double opsPerSecond = job.at("/write/iops").asDouble();
+    double opsPerSecond = job.at("/write/iops").asDouble(0);
     if (opsPerSecond <= 0) {
       throw new FioException("fio wrote nothing");
     }

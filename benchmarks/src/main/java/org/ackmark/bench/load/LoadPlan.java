@@ -1,6 +1,5 @@
 package org.ackmark.bench.load;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -27,6 +26,7 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Run;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.answer.SeparateDisk;
+import org.ackmark.results.json.PlainJson;
 import org.ackmark.results.tradeoff.LoadNames;
 import org.ackmark.results.tradeoff.LoadRanking;
 import org.ackmark.wal.Preallocation;
@@ -164,7 +164,7 @@ public record LoadPlan(
             .map(this::withRecordBytes)
             .flatMap(sized -> subjects.stream().map(it -> LoadMetrics.point(sized, it, 0)))
             .toList();
-    return new LoadNames(new JsonMapper().valueToTree(resolvedTree()), points);
+    return new LoadNames(PlainJson.MAPPER.valueToTree(resolvedTree()), points);
   }
 
   /** Returns what distinguishes its results from those of a plain load on the bare log. */
@@ -423,6 +423,6 @@ public record LoadPlan(
 
   /** Returns whether a stored run is an open load. */
   public static boolean isLoad(Run run) {
-    return run.profile().path("benchmark").asText().equals(LoadMetrics.BENCHMARK);
+    return run.profile().path("benchmark").asString("").equals(LoadMetrics.BENCHMARK);
   }
 }

@@ -1,6 +1,5 @@
 package org.ackmark.bench.load;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.json.PlainJson;
 
 /**
  * Runs a load test at a single target rate. It prepares the log's segment files, runs the test in a
@@ -30,7 +30,6 @@ import org.ackmark.bench.subject.MeasuredLog;
  * done. Not thread-safe.
  */
 final class RateRunner implements AutoCloseable {
-  private static final JsonMapper JSON = new JsonMapper();
 
   /** Size of the segments for a log whose rates are not known yet. */
   static final long UNKNOWN_BYTES = 1L << 30;
@@ -186,7 +185,7 @@ final class RateRunner implements AutoCloseable {
       worker.close();
     }
     return answer.failure() == null
-        ? JSON.treeToValue(answer.result(), LoadResult.class)
+        ? PlainJson.MAPPER.treeToValue(answer.result(), LoadResult.class)
         : LoadResult.failed(Watchdog.verdict(request.assignment().log()).orElse(answer.failure()));
   }
 

@@ -1,7 +1,6 @@
 package org.ackmark.bench.measure;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +12,7 @@ import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.Breakdown;
 import org.ackmark.results.HostUse;
+import org.ackmark.results.json.PlainJson;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 
@@ -48,7 +48,6 @@ public record Assignment(
     long bytes,
     String turns)
     implements AssignmentBuilder.With {
-  private static final JsonMapper JSON = new JsonMapper();
   private static final String HOSTS = "hosts.json";
   private static final String BREAKDOWN = "breakdown.json";
   private static final String REMARK = "remark.txt";
@@ -114,10 +113,10 @@ public record Assignment(
   public void leave(Details details) {
     try {
       if (!details.hosts.isEmpty()) { // the released form
-        Files.write(file(HOSTS), JSON.writeValueAsBytes(details.hosts));
+        Files.write(file(HOSTS), PlainJson.MAPPER.writeValueAsBytes(details.hosts));
       }
       if (!details.breakdown.equals(Breakdown.NONE)) {
-        Files.write(file(BREAKDOWN), JSON.writeValueAsBytes(details.breakdown));
+        Files.write(file(BREAKDOWN), PlainJson.MAPPER.writeValueAsBytes(details.breakdown));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -135,7 +134,7 @@ public record Assignment(
     if (!Files.exists(file)) {
       return Optional.empty();
     }
-    T value = JSON.readValue(Files.readAllBytes(file), type);
+    T value = PlainJson.read(Files.readAllBytes(file), type);
     Files.delete(file);
     return Optional.of(value);
   }

@@ -86,7 +86,7 @@ public final class RateDrops {
     List<Integer> drops = new ArrayList<>(in(series, from, index));
     drops.add(index);
     drops.addAll(in(series, index, to));
-    return drops;
+    return List.copyOf(drops);
   }
 
   private static Optional<Drop> drop(double[] rates) {

@@ -1,7 +1,5 @@
 package org.ackmark.bench.measure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -22,6 +20,9 @@ import org.ackmark.bench.machine.Heap;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.bench.replicas.ReusedNodes;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.json.PlainJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Controls a child JVM that runs benchmarks. The child is started with the same JVM flags as this
@@ -32,7 +33,6 @@ import org.ackmark.results.Quantities;
  * Ackmark, which uses the same protocol.
  */
 public final class Worker implements AutoCloseable {
-  private static final JsonMapper JSON = new JsonMapper();
   private static final String ANSWER_START = "{\"failure\":";
 
   /** Time for opening and closing the log on a slow machine; the watchdog reports long before. */
@@ -97,7 +97,7 @@ public final class Worker implements AutoCloseable {
     try {
       answer = exchange(request, timeoutNs);
       return answer;
-    } catch (IOException | ExecutionException e) {
+    } catch (IOException | ExecutionException | JacksonException e) {
       return new Answer("can't communicate with the benchmark JVM: " + e.getMessage(), null);
     } catch (TimeoutException e) {
       return new Answer(
@@ -116,7 +116,7 @@ public final class Worker implements AutoCloseable {
       throws IOException, InterruptedException, ExecutionException, TimeoutException {
     start();
     BufferedWriter requests = process.outputWriter(StandardCharsets.UTF_8);
-    requests.write(JSON.writeValueAsString(request));
+    requests.write(PlainJson.MAPPER.writeValueAsString(request));
     requests.newLine();
     requests.flush();
     BufferedReader answers = process.inputReader(StandardCharsets.UTF_8);
@@ -127,7 +127,7 @@ public final class Worker implements AutoCloseable {
     Thread.ofPlatform().daemon().name("ackmark-answer").start(line);
     Optional<String> answer = line.get(timeoutNs, TimeUnit.NANOSECONDS);
     return answer.isPresent()
-        ? JSON.readValue(answer.get(), Answer.class)
+        ? PlainJson.MAPPER.readValue(answer.get(), Answer.class)
         : new Answer(howItEnded(), null);
   }
 

@@ -1,6 +1,5 @@
 package org.ackmark.bench.measure;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -11,13 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.ackmark.bench.process.ForkFailure;
+import org.ackmark.results.json.PlainJson;
 
 /**
  * The main loop of a child JVM that runs benchmarks. It answers the requests that a {@link Worker}
  * sends from the parent process.
  */
 public final class WorkerLoop {
-  private static final JsonMapper JSON = new JsonMapper();
   private static final long MAX_GARBAGE_BYTES = 64L << 20;
 
   private WorkerLoop() {}
@@ -42,7 +41,8 @@ public final class WorkerLoop {
     long retainedBytes = 0;
     while (true) {
       String answer =
-          JSON.writeValueAsString(answer(handler, JSON.readValue(requests.take(), type)));
+          PlainJson.MAPPER.writeValueAsString(
+              answer(handler, PlainJson.MAPPER.readValue(requests.take(), type)));
       // No trial may inherit much old garbage. But G1 grows the heap after frequent full
       // collections.
       if (MemoryCounters.retainedBytes() - retainedBytes > MAX_GARBAGE_BYTES) {
@@ -56,7 +56,7 @@ public final class WorkerLoop {
 
   private static <R> Worker.Answer answer(Handler<R> handler, R request) {
     try {
-      return new Worker.Answer(null, JSON.valueToTree(handler.handle(request)));
+      return new Worker.Answer(null, PlainJson.MAPPER.valueToTree(handler.handle(request)));
     } catch (Exception | Error e) {
       return new Worker.Answer(ForkFailure.of(e), null);
     }

@@ -3,9 +3,10 @@ package org.ackmark.bench.process;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.Optional;
+import org.ackmark.results.json.PlainJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Passes benchmark parameters to a child JVM as JSON in a system property. */
 public final class JvmAssignment {
@@ -15,8 +16,9 @@ public final class JvmAssignment {
    * Leaves out null values, so that builds without support for newer fields can be measured too.
    */
   private static final JsonMapper JSON =
-      JsonMapper.builder()
-          .defaultPropertyInclusion(JsonInclude.Value.construct(NON_NULL, NON_NULL))
+      PlainJson.MAPPER
+          .rebuild()
+          .changeDefaultPropertyInclusion(_ -> JsonInclude.Value.construct(NON_NULL, NON_NULL))
           .build();
 
   private JvmAssignment() {}
@@ -29,7 +31,7 @@ public final class JvmAssignment {
   public static String argument(String property, Record assignment) {
     try {
       return "-D" + property + "=" + JSON.writeValueAsString(assignment);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalStateException(
           "could not serialise the benchmark parameters: " + e.getMessage(), e);
     }
@@ -48,7 +50,7 @@ public final class JvmAssignment {
   public static <T extends Record> T parse(String json, Class<T> type) {
     try {
       return JSON.readValue(json, type);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException(PROPERTY + ": " + e.getOriginalMessage(), e);
     }
   }

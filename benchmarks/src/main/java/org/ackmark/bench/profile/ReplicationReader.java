@@ -120,7 +120,7 @@ public record ReplicationReader(Fields fields) {
     if (alone() || quorums().contains(Optional.<Replication.Numbers>empty())) {
       replications.addFirst(Optional.empty());
     }
-    return replications;
+    return List.copyOf(replications);
   }
 
   /**

@@ -1,7 +1,5 @@
 package org.ackmark.bench.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +32,8 @@ import org.ackmark.results.jmh.JmhResults;
 import org.ackmark.results.latency.HistogramFiles;
 import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Runs JMH once, with one warm-up iteration and one measured iteration, in either a newly forked
@@ -118,7 +118,7 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
           .filter(_ -> score.isNumber())
           .ifPresent(metric -> readings.put(metric, score.doubleValue()));
     }
-    readings.put(Metric.SCORE, results.getFirst().at("/primaryMetric/score").asDouble());
+    readings.put(Metric.SCORE, results.getFirst().at("/primaryMetric/score").asDouble(Double.NaN));
     Assignment.Details details = assignment.takeDetails();
     Latency latency = latency(assignment.log());
     return new TrialResult(

@@ -1,7 +1,5 @@
 package org.ackmark.bench.run;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +32,9 @@ import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.answer.Finalists;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.json.PlainJson;
 import org.ackmark.results.verdict.CountedSyncs;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Executes a benchmark run in several rounds. Each round measures every configuration in the
@@ -67,7 +67,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
 
   @Override
   public Identity identity() {
-    ObjectNode profile = new JsonMapper().valueToTree(plan.profile().resolvedTree());
+    ObjectNode profile = PlainJson.MAPPER.valueToTree(plan.profile().resolvedTree());
     profile.put("disturbedAbovePercent", Disturbance.MAX_PERCENT);
     profile.put("disturbedInTurnsAbovePercent", Disturbance.MAX_TIME_SLICED_PERCENT);
     plan.question().putInto(profile);

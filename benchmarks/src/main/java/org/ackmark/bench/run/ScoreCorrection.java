@@ -1,16 +1,17 @@
 package org.ackmark.bench.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.DoubleNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.results.Metric;
 import org.ackmark.results.jmh.JmhResults;
+import org.ackmark.results.json.PlainJson;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.DoubleNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Corrects JMH's throughput score for the time in which the benchmark's writers were idle. JMH
@@ -19,7 +20,6 @@ import org.ackmark.results.jmh.JmhResults;
  * its turn. The correction factor is saved as a secondary metric.
  */
 final class ScoreCorrection {
-  private static final JsonMapper JSON = new JsonMapper();
 
   private ScoreCorrection() {}
 
@@ -37,7 +37,7 @@ final class ScoreCorrection {
           !rested ? 1 : operations * 1e9 / activeNs / result.readings().get(Metric.SCORE);
       List<ObjectNode> all = JmhResults.read(file);
       all.forEach(one -> correct(one, factor));
-      JSON.writeValue(file.toFile(), all);
+      Files.write(file, PlainJson.MAPPER.writeValueAsBytes(all));
     }
   }
 

@@ -1,7 +1,5 @@
 package org.ackmark.bench.session;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -32,7 +30,9 @@ import org.ackmark.results.compare.SetupChange;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.files.ProfileHash;
 import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.json.PlainJson;
 import org.ackmark.results.json.Redactor;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Manages a benchmark run whose results are saved. It locks the work directory, runs the
@@ -234,7 +234,7 @@ public final class RecordedSession {
         .filter(log ->
             given
                 || run.command().contains(log.name())
-                || profile.contains(TextNode.valueOf(log.name()).toString()))
+                || profile.contains(StringNode.valueOf(log.name()).toString()))
         .findFirst()
         .flatMap(Logs::plugin)
         .flatMap(Repository::of)
@@ -250,7 +250,7 @@ public final class RecordedSession {
         identity.methodVersion(),
         Checkout.version(),
         identity.profileName(),
-        new JsonMapper().valueToTree(identity.profile()),
+        PlainJson.MAPPER.valueToTree(identity.profile()),
         identity.seed(),
         options.command(),
         Checkout.git(),

@@ -1,7 +1,5 @@
 package org.ackmark.bench.subject;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,11 +11,13 @@ import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.json.PlainJson;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * Describes a variant of Ackmark's own log, with its settings and optional replication. Immutable.
@@ -85,7 +85,7 @@ record BuiltInLog(String name, WalOptions settings, Optional<Replication> replic
   @Override
   public Parameters knobs() {
     Map<String, Object> all =
-        Json.MAPPER.convertValue(settings, new TypeReference<TreeMap<String, Object>>() {});
+        PlainJson.MAPPER.convertValue(settings, new TypeReference<TreeMap<String, Object>>() {});
     all.replace("groupDelayNs", WalOptions.AUTO_DELAY, "auto");
     all.put(CrashedLog.POLICY, variant().policy().name());
     return Parameters.of(all).without(NOT_KNOBS);
@@ -125,10 +125,5 @@ record BuiltInLog(String name, WalOptions settings, Optional<Replication> replic
 
   private Variant variant() {
     return settings.variant();
-  }
-
-  /** Loaded on first use, because the JVMs that are killed in crash tests must start quickly. */
-  private static final class Json {
-    static final JsonMapper MAPPER = new JsonMapper();
   }
 }

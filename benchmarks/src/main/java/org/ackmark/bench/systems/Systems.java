@@ -175,7 +175,7 @@ record Systems(List<StorageSystem> all) {
               fields.one("source", Rule.text(), null),
               evidence(fields)));
     }
-    return remarks;
+    return List.copyOf(remarks);
   }
 
   static Evidence evidence(Fields fields) {

@@ -55,7 +55,7 @@ final class UsageText {
                     best.ratePerSecond(),
                     records(run),
                     result.storeKeys() != null ? " --store" : "",
-                    run.profile().path("placement").asText().equals("loopback")
+                    run.profile().path("placement").asString("").equals("loopback")
                         ? " --loopback"
                         : ""));
     replicas
@@ -93,8 +93,8 @@ final class UsageText {
 
   private static String records(Run run) {
     return run.profile().has(Breakdown.SIZES)
-        ? "--record-sizes " + Shell.word(run.profile().path(Breakdown.SIZES).asText())
-        : "--record-bytes " + Quantity.ofBytes(run.profile().path("recordBytes").asLong());
+        ? "--record-sizes " + Shell.word(run.profile().path(Breakdown.SIZES).asString(""))
+        : "--record-bytes " + Quantity.ofBytes(run.profile().path("recordBytes").asLong(0));
   }
 
   private static String settings(WalOptions options) {

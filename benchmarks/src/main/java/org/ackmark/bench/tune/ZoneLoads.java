@@ -54,7 +54,7 @@ record ZoneLoads(Requirement requirement, SettingTrials trials) {
     notes.add(home.stop(terms.n(), w).map(stop -> "While one zone is down, " + stop).orElse(""));
     notes.add(home.risk(w).orElse(Zoning.NEW_LEADER));
     notes.removeIf(String::isEmpty);
-    return notes;
+    return List.copyOf(notes);
   }
 
   private String times(LoadTestResult load) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 class ExportCommandTest {
   @TempDir private Path folder;
@@ -43,7 +43,7 @@ class ExportCommandTest {
     String json = Invocation.of("export", run, "--format", "jmh").out();
 
     assertEquals(
-        Set.of("1"), Set.copyOf(new JsonMapper().readTree(json).findValuesAsText("forks")));
+        Set.of("1"), Set.copyOf(new JsonMapper().readTree(json).findValuesAsString("forks")));
   }
 
   @Test

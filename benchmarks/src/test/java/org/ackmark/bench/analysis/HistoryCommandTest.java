@@ -4,10 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
@@ -39,6 +35,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 class HistoryCommandTest {
   private static final Instant START = Instant.parse("2026-01-31T12:00:00Z");
@@ -97,12 +97,12 @@ class HistoryCommandTest {
     assertEquals(ExitCode.OK.code(), invocation.code(), invocation.err());
     JsonNode tree = new ObjectMapper().readTree(invocation.out());
     JsonNode series = tree.get("series").get(0);
-    assertEquals("group", series.get("variant").asText());
+    assertEquals("group", series.get("variant").asString());
     assertEquals(16, series.get("sessions").size());
     JsonNode change = series.get("changes").get(0);
-    assertEquals("2026-02-08T120000Z-nightly", change.get("runAfter").asText());
+    assertEquals("2026-02-08T120000Z-nightly", change.get("runAfter").asString());
     assertEquals(-20, change.get("percent").doubleValue(), 2);
-    assertEquals("stray", tree.get("leftOut").get(0).get("run").asText());
+    assertEquals("stray", tree.get("leftOut").get(0).get("run").asString());
   }
 
   @Test

@@ -3,8 +3,6 @@ package org.ackmark.bench.analysis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Plays a team's month: missed nights, several commits a day, a file for each module, repeated
@@ -119,7 +119,8 @@ class MonthsTest {
     String outcome = Files.readAllLines(summary).getFirst().replace("## Ackmark: ", "");
     assertEquals(EXIT_CODES.get(outcome), gate.code(), where + gate.err());
     JsonNode effects = new ObjectMapper().readTree(gate.out()).path(0).path("effects");
-    Predicate<JsonNode> regressed = it -> it.path("verdict").asText().equalsIgnoreCase("regressed");
+    Predicate<JsonNode> regressed =
+        it -> it.path("verdict").asString().equalsIgnoreCase("regressed");
     Verdict verdict =
         new Verdict(
             gate.code(),
@@ -144,12 +145,12 @@ class MonthsTest {
                     .toList()
                     .getLast()
                     .at("/gate/verdict")
-                    .asText()
+                    .asString()
                     .equals("failed");
     assertEquals(
         verdict,
         new Verdict(
-            EXIT_CODES.get(history.at("/latest/0/outcome").asText("INCONCLUSIVE")),
+            EXIT_CODES.get(history.at("/latest/0/outcome").asString("INCONCLUSIVE")),
             names(series, regressed),
             names(series, it -> it.has("failure")),
             names(
@@ -175,7 +176,7 @@ class MonthsTest {
   private static Set<String> names(JsonNode all, Predicate<JsonNode> which) {
     return all.valueStream()
         .filter(which)
-        .map(it -> it.get("benchmark").asText())
+        .map(it -> it.get("benchmark").asString())
         .collect(Collectors.toSet());
   }
 

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +31,8 @@ import org.ackmark.results.tune.TuneResult;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Makes the real runs of {@link ShortRun#allPairs}. {@code -Dpairs.only=load} selects some. */
 class FeaturePairsIT {
@@ -61,7 +61,7 @@ class FeaturePairsIT {
         assertEquals((untested ? ExitCode.INCONCLUSIVE : ExitCode.OK).code(), ended.code());
         assertFalse(ended.err().contains("Exception") || ended.err().contains("no effect"));
         JsonNode json = new JsonMapper().readTree(ended.out());
-        assertEquals("complete", json.path("status").asText());
+        assertEquals("complete", json.path("status").asString());
         RunDirectory stored = RunDirectory.open(folder.path().resolve("out"));
         assertStored(run, stored);
         assertNothingLeft(folder.path().resolve("data"));
@@ -128,14 +128,14 @@ class FeaturePairsIT {
 
   private static void assertLoaded(ShortRun run, JsonNode json, RunDirectory stored)
       throws IOException {
-    assertEquals("met", json.at("/variants/0/outcome").asText());
+    assertEquals("met", json.at("/variants/0/outcome").asString());
     assertEquals("load", stored.run().profileName());
     assertEquals(30, stored.run().profile().get("disturbedAbovePercent").intValue());
     if (run.has(Feature.BACKGROUND)) {
-      assertEquals("one-disk", json.at("/background/0/conclusion").textValue());
+      assertEquals("one-disk", json.at("/background/0/conclusion").stringValue());
       assertEquals(9, json.get("observations").size());
       JsonNode beside = json.at("/observations/1");
-      assertEquals("beside", beside.at("/params/backgroundPlace").textValue());
+      assertEquals("beside", beside.at("/params/backgroundPlace").stringValue());
       assertEquals(
           beside.at("/background/bursts").size() << 20,
           beside.at("/background/writtenBytes").intValue());
@@ -164,15 +164,15 @@ class FeaturePairsIT {
 
   /** A disturbed run gives no advice, and one beside background I/O compares instead. */
   private static void assertAdvised(ShortRun run, JsonNode json) {
-    List<String> checks = json.path("tradeoffs").findValuesAsText("check");
+    List<String> checks = json.path("tradeoffs").findValuesAsString("check");
     assertEquals(
         run.has(Feature.OWN_LOG) ? Set.of("confirmed", "untested") : Set.of("confirmed"),
         Set.copyOf(checks));
     assertEquals(run.has(Feature.BACKGROUND), json.has("background"));
-    if (!run.has(Feature.BACKGROUND) && json.at("/observations/0/status").asText().equals("ok")) {
+    if (!run.has(Feature.BACKGROUND) && json.at("/observations/0/status").asString().equals("ok")) {
       assertEquals(
           run.has(Feature.OWN_LOG) ? "NOT_JUDGED" : "PASSED",
-          json.at("/answers/all/0/verdict/verdict").asText());
+          json.at("/answers/all/0/verdict/verdict").asString());
     }
   }
 }

@@ -1,6 +1,5 @@
 package org.ackmark.bench.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +21,7 @@ import org.ackmark.results.environment.Memory;
 import org.ackmark.results.files.ObservationLog;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** The files of a run that ended a while ago, for the commands that read runs. */
 public final class RecordedRun {

@@ -3,8 +3,6 @@ package org.ackmark.bench.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,8 @@ import java.util.List;
 import org.ackmark.bench.command.ExitCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The files of a run that the released version recorded (commit 3c41991, {@code run smoke} with
@@ -37,8 +37,8 @@ class ReleasedRunTest {
     List<String> rates = new ArrayList<>();
     for (String line : Files.readAllLines(RUN.resolve("observations.jsonl"))) {
       JsonNode observation = new ObjectMapper().readTree(line);
-      if (observation.get("status").asText().equals("ok")) {
-        rates.add(observation.get("commitsPerSecond").asText());
+      if (observation.get("status").asString().equals("ok")) {
+        rates.add(observation.get("commitsPerSecond").asString());
       }
     }
     return rates;

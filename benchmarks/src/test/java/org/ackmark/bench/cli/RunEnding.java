@@ -1,8 +1,5 @@
 package org.ackmark.bench.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +12,9 @@ import org.ackmark.results.Status;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashVerdict;
 import org.ackmark.results.files.RunDirectory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A way in which a run can end, as an edit of a stored run's files. */
 record RunEnding(String name, boolean measured, Edit edit) {
@@ -110,7 +110,7 @@ record RunEnding(String name, boolean measured, Edit edit) {
     change(
         run.resolve(RUN),
         root -> {
-          if (root.at("/command/0").asText().equals("load")) {
+          if (root.at("/command/0").asString().equals("load")) {
             ((ObjectNode) root)
                 .putArray("objectives")
                 .addObject()

@@ -3,8 +3,6 @@ package org.ackmark.bench.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +24,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Gives each kind of stored run, with each ending, to each command line that reads runs. */
 class StoredRunsTest {
@@ -164,8 +165,8 @@ class StoredRunsTest {
       return new JsonMapper()
           .reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .readTree(text)
-          .isContainerNode();
-    } catch (IOException e) {
+          .isContainer();
+    } catch (JacksonException e) {
       return false;
     }
   }

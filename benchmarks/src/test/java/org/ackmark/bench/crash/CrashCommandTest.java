@@ -3,7 +3,6 @@ package org.ackmark.bench.crash;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +21,7 @@ import org.ackmark.results.crash.Spread;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 class CrashCommandTest {
   private static final Instant START = Instant.parse("2026-01-31T12:00:00Z");

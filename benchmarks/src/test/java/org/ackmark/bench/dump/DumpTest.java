@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -26,6 +24,8 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class DumpTest {
   private static final int RECORDS = 10;
@@ -58,7 +58,7 @@ class DumpTest {
     assertEquals(fourth.offset(), gap.offset());
     assertTrue(Dump.text(file).orElseThrow().contains("valid entries follow it"));
     JsonNode json = new JsonMapper().readTree(JsonText.pretty(dump));
-    assertEquals("gap", json.at("/entries/3/type").textValue());
+    assertEquals("gap", json.at("/entries/3/type").stringValue());
   }
 
   @Test

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.List;
 import org.ackmark.bench.floor.Pairing.CommitParts;
@@ -17,6 +15,8 @@ import org.ackmark.results.text.TableStyle;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class PairedTextTest {
   private static final Pairing PAIRING =
@@ -108,7 +108,7 @@ class PairedTextTest {
     PairedLoad load =
         new PairedLoad(LogSpec.of(WalOptions.of(Variant.SYNC)), ThreadKind.PLATFORM, 1, 1024);
     JsonNode tree = new JsonMapper().readTree(PairedJson.render(load, PAIRING));
-    assertEquals("sync", tree.get("variant").textValue());
+    assertEquals("sync", tree.get("variant").stringValue());
     assertEquals(3, tree.get("pairs").size());
     assertEquals(0.80, tree.at("/efficiency/median").doubleValue(), 1e-12);
     assertEquals(27_000, tree.at("/pairs/1/commitsPerSecond").doubleValue(), 1e-12);

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +14,8 @@ import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.run.DiskFolder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class LoadCommandIT {
   private static Invocation load(DiskFolder folder, String... words) throws IOException {
@@ -34,19 +34,19 @@ class LoadCommandIT {
       Invocation invocation =
           load(folder, "--rate", "40/s", "--slo", "max<1us", "--variant", "buffered", "--json");
       JsonNode tree = new JsonMapper().readTree(invocation.out());
-      String status = tree.at("/observations/0/status").asText();
+      String status = tree.at("/observations/0/status").asString();
       // After so short a warm-up, a window that takes some CPU time counts as cold.
-      boolean cold = tree.at("/observations/0/limit/cause").asText().equals("compiler");
+      boolean cold = tree.at("/observations/0/limit/cause").asString().equals("compiler");
       boolean starved = tree.at("/observations/0/metrics/cpuCompetitionPercent").asDouble() > 15;
       ExitCode expected = // a busy machine may miss even this rate
           status.equals("missed")
               ? ExitCode.FAILED
               : cold || starved ? ExitCode.INCONCLUSIVE : ExitCode.NOT_MET;
       assertEquals(expected.code(), invocation.code(), invocation.err());
-      assertEquals("complete", tree.get("status").textValue());
-      assertEquals("max<1us", tree.get("variants").get(0).get("slo").textValue());
+      assertEquals("complete", tree.get("status").stringValue());
+      assertEquals("max<1us", tree.get("variants").get(0).get("slo").stringValue());
       assertTrue(tree.get("variants").get(0).get("highestPerSecond") == null);
-      assertEquals("load", tree.get("observations").get(0).get("benchmark").textValue());
+      assertEquals("load", tree.get("observations").get(0).get("benchmark").stringValue());
     }
   }
 
@@ -68,12 +68,12 @@ class LoadCommandIT {
       assertTrue(invocation.code() == 0 || invocation.code() == 5, invocation.err()); // 5: missed
       JsonNode tree = new JsonMapper().readTree(invocation.out());
       JsonNode variant = tree.get("variants").get(0);
-      assertEquals("log-3-2-2-synced-processes", variant.get("replication").textValue());
+      assertEquals("log-3-2-2-synced-processes", variant.get("replication").stringValue());
       JsonNode observation = tree.get("observations").get(0);
       JsonNode params = observation.get("params");
       assertEquals(3, params.get("replicas").intValue(), observation::toString);
       assertEquals(2, params.get("writeQuorum").intValue(), observation::toString);
-      assertEquals("processes", params.get("placement").textValue(), observation::toString);
+      assertEquals("processes", params.get("placement").stringValue(), observation::toString);
       assertTrue(observation.get("syncsPerCommit").doubleValue() > 0, observation::toString);
     }
   }
@@ -81,9 +81,9 @@ class LoadCommandIT {
   @Test
   void shouldWarmProcessesUpLongerByDefault() throws IOException {
     JsonNode tree = dryRun("--processes", "3", "--level", "written,synced");
-    assertEquals("auto", tree.get("warmUp").textValue());
+    assertEquals("auto", tree.get("warmUp").stringValue());
     assertEquals(6, tree.get("replications").size(), tree::toString); // W from 1 to 3, two levels
-    assertEquals("auto", dryRun("--quorum", "3/2/2").get("warmUp").textValue());
+    assertEquals("auto", dryRun("--quorum", "3/2/2").get("warmUp").stringValue());
     assertEquals(
         1_000_000_000L, dryRun("--processes", "3", "--warm-up", "1s").get("warmUpNs").longValue());
   }
@@ -132,7 +132,7 @@ class LoadCommandIT {
       assertEquals(3, tree.at("/observations/1/params/shards").asInt(), invocation.err());
       assertEquals(600, tree.at("/observations/1/metrics/offeredPerSecond").asDouble(), 120);
       assertTrue(tree.at("/observations/1/metrics").has("slowestShardShare"));
-      assertTrue(tree.get("comparison").asText().contains("group on 3 shards"));
+      assertTrue(tree.get("comparison").asString().contains("group on 3 shards"));
     }
   }
 }

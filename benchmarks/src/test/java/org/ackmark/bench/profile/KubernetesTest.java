@@ -4,23 +4,24 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Error;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The manifests against the schemas of Kubernetes and against one another. */
 class KubernetesTest {
@@ -35,7 +36,7 @@ class KubernetesTest {
     "run, io.k8s.api.batch.v1.Job"
   })
   void shouldBeTheObjectThatTheServerTakes(String file, String definition) throws IOException {
-    assertEquals(Set.of(), faults(manifest(file), definition));
+    assertEquals(List.of(), faults(manifest(file), definition));
   }
 
   @ParameterizedTest
@@ -60,21 +61,21 @@ class KubernetesTest {
     JsonNode nodes = manifest("nodes").path("spec");
     JsonNode service = manifest("service");
     assertEquals(service.at("/metadata/name"), nodes.path("serviceName"));
-    assertEquals("None", service.at("/spec/clusterIP").asText());
+    assertEquals("None", service.at("/spec/clusterIP").asString());
     assertEquals(service.at("/spec/selector"), nodes.at("/template/metadata/labels"));
     assertEquals(nodes.at("/selector/matchLabels"), nodes.at("/template/metadata/labels"));
 
     Hosts hosts = hosts(folder);
     assertEquals(nodes.path("replicas").asInt(), hosts.hosts().size());
     for (Hosts.Host host : hosts.hosts()) {
-      String pod = manifest("nodes").at("/metadata/name").asText() + "-" + (host.id() - 1);
-      assertEquals(pod + "." + nodes.path("serviceName").asText(), host.host());
+      String pod = manifest("nodes").at("/metadata/name").asString() + "-" + (host.id() - 1);
+      assertEquals(pod + "." + nodes.path("serviceName").asString(), host.host());
       assertEquals(service.at("/spec/ports/0/port").asInt(), host.port());
     }
     JsonNode node = nodes.at("/template/spec/containers/0");
     assertEquals(service.at("/spec/ports/0/targetPort"), node.at("/ports/0/name"));
     assertEquals(service.at("/spec/ports/0/port"), node.at("/ports/0/containerPort"));
-    String words = node.at("/args/0").asText();
+    String words = node.at("/args/0").asString();
     assertTrue(words.contains("--id $(( ${HOSTNAME##*-} + 1 ))"), words);
     assertTrue(words.contains(":" + service.at("/spec/ports/0/port").asInt()), words);
     assertTrue(words.contains("--secret-file " + hosts.secretFile()), words);
@@ -87,7 +88,7 @@ class KubernetesTest {
       JsonNode pod = manifest(file).at("/spec/template/spec");
       String volume = volumeAt(pod, secret.getParent());
       JsonNode reference = named(pod.path("volumes"), volume).path("secret");
-      assertEquals("ackmark-secret", reference.path("secretName").asText());
+      assertEquals("ackmark-secret", reference.path("secretName").asString());
       assertTrue(pod.at("/securityContext/runAsNonRoot").asBoolean(), file);
       assertFalse(pod.at("/containers/0/resources/requests").isEmpty(), file);
       assertEquals(
@@ -95,10 +96,10 @@ class KubernetesTest {
           pod.at(
                   "/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution/0"
                       + "/topologyKey")
-              .asText());
+              .asString());
     }
     JsonNode run = manifest("run").at("/spec/template/spec");
-    Path read = Path.of(run.at("/containers/0/args/1").asText());
+    Path read = Path.of(run.at("/containers/0/args/1").asString());
     JsonNode map = named(run.path("volumes"), volumeAt(run, read.getParent())).path("configMap");
     assertEquals(manifest("hosts").at("/metadata/name"), map.path("name"));
     assertTrue(manifest("hosts").path("data").has(read.getFileName().toString()));
@@ -106,8 +107,8 @@ class KubernetesTest {
 
   private static String volumeAt(JsonNode pod, Path mount) {
     for (JsonNode each : pod.at("/containers/0/volumeMounts")) {
-      if (each.path("mountPath").asText().equals(mount.toString())) {
-        return each.path("name").asText();
+      if (each.path("mountPath").asString().equals(mount.toString())) {
+        return each.path("name").asString();
       }
     }
     throw new AssertionError("nothing is mounted at " + mount);
@@ -115,7 +116,7 @@ class KubernetesTest {
 
   private static JsonNode named(JsonNode list, String name) {
     for (JsonNode each : list) {
-      if (each.path("name").asText().equals(name)) {
+      if (each.path("name").asString().equals(name)) {
         return each;
       }
     }
@@ -124,7 +125,7 @@ class KubernetesTest {
 
   private static Hosts hosts(Path folder) throws IOException {
     Path file = folder.resolve("hosts.yaml");
-    Files.writeString(file, manifest("hosts").at("/data").path("hosts.yaml").asText());
+    Files.writeString(file, manifest("hosts").at("/data").path("hosts.yaml").asString());
     return Hosts.read(file);
   }
 
@@ -132,13 +133,12 @@ class KubernetesTest {
     return new YAMLMapper().readTree(Files.readString(MANIFESTS.resolve(name + ".yaml")));
   }
 
-  private static Set<ValidationMessage> faults(JsonNode manifest, String definition)
-      throws IOException {
+  private static List<Error> faults(JsonNode manifest, String definition) throws IOException {
     try (InputStream schemas = KubernetesTest.class.getResourceAsStream(SCHEMA)) {
       ObjectNode schema = (ObjectNode) new JsonMapper().readTree(schemas);
       assertTrue(schema.path("definitions").has(definition), definition);
       schema.put("$ref", "#/definitions/" + definition);
-      return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7)
+      return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
           .getSchema(schema)
           .validate(manifest);
     }

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The workflows that users copy into their repositories. */
 class WorkflowTest {
@@ -30,8 +30,8 @@ class WorkflowTest {
   @ValueSource(strings = {"gate", "watch"})
   void shouldQueueRunsInsteadOfCancellingThem(String name) throws IOException {
     JsonNode concurrency = new YAMLMapper().readTree(text(name)).path("concurrency");
-    assertEquals("ackmark-gate", concurrency.path("group").asText());
-    assertEquals("max", concurrency.path("queue").asText());
+    assertEquals("ackmark-gate", concurrency.path("group").asString());
+    assertEquals("max", concurrency.path("queue").asString());
     assertFalse(concurrency.has("cancel-in-progress"));
   }
 
@@ -45,9 +45,9 @@ class WorkflowTest {
     for (JsonNode command : commands) {
       assertTrue(
           command
-              .asText()
+              .asString()
               .matches("\\$ACKMARK_HOME/ackmark-ci (pull-request \\S+|nightly|accept \\S+|init)"),
-          command::asText);
+          command::asString);
     }
   }
 
@@ -58,10 +58,10 @@ class WorkflowTest {
     JsonNode action = new YAMLMapper().readTree(Path.of("..", ACTION, "action.yml").toFile());
     JsonNode workflow = new YAMLMapper().readTree(file.toFile());
     JsonNode step = workflow.findParents("uses").getLast();
-    assertTrue(step.path("uses").asText().contains("/" + ACTION + "@"));
+    assertTrue(step.path("uses").asString().contains("/" + ACTION + "@"));
     step.path("with")
-        .fieldNames()
-        .forEachRemaining(input -> assertTrue(action.path("inputs").has(input), input));
+        .propertyNames()
+        .forEach(input -> assertTrue(action.path("inputs").has(input), input));
     assertEquals(List.of(), workflow.findValues("run"));
     assertTrue(Files.readAllLines(file).size() <= 25);
   }
@@ -87,9 +87,9 @@ class WorkflowTest {
   void shouldNotChangeATeamsOtherJobsOnGitLab() throws IOException {
     JsonNode jobs = new YAMLMapper().readTree(Path.of("src/main/my-log/.gitlab-ci.yml").toFile());
     assertTrue(jobs.path(".ackmark").has("timeout"));
-    jobs.fieldNames().forEachRemaining(name -> assertTrue(name.contains("ackmark"), name));
+    jobs.propertyNames().forEach(name -> assertTrue(name.contains("ackmark"), name));
     jobs.findParents("script")
-        .forEach(job -> assertEquals(".ackmark", job.path("extends").asText()));
+        .forEach(job -> assertEquals(".ackmark", job.path("extends").asString()));
   }
 
   @ParameterizedTest
@@ -103,7 +103,7 @@ class WorkflowTest {
     runner.program("ackmark/ackmark", "[ $1 = gate ] || touch \"$5/new\"");
     Files.createDirectories(folder.resolve("swept/ackmark-baselines/old"));
 
-    String verdict = new YAMLMapper().readTree(text("watch")).findValuesAsText("run").getLast();
+    String verdict = new YAMLMapper().readTree(text("watch")).findValuesAsString("run").getLast();
     assertFalse(runner.succeeds(verdict), "there is no baseline");
     assertTrue(runner.succeeds("INIT=true\n" + verdict));
 

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class QuorumCommandIT {
   @Test
@@ -65,7 +65,7 @@ class QuorumCommandIT {
       assertEquals(0, run.code(), run.err());
       assertEquals(
           List.of("0", "0"),
-          new JsonMapper().readTree(out.resolve("jmh.json").toFile()).findValuesAsText("forks"));
+          new JsonMapper().readTree(out.resolve("jmh.json").toFile()).findValuesAsString("forks"));
       // Other tests may take the CPU, which leaves the rows without advice.
       assertTrue(
           run.out()

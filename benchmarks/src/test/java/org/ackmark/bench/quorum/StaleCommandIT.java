@@ -3,8 +3,6 @@ package org.ackmark.bench.quorum;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +10,8 @@ import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.run.DiskFolder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests reads with quorums that overlap, and with quorums that do not. */
 class StaleCommandIT {
@@ -35,7 +35,7 @@ class StaleCommandIT {
   @Tag("quick")
   void shouldMissNoWriteWithOverlappingQuorums() throws IOException {
     JsonNode tree = tree(stale("--quorum 3/2/2 --samples 20 --after 0us,1ms --lag 20ms --json"));
-    assertEquals("none", tree.path("readRepair").asText());
+    assertEquals("none", tree.path("readRepair").asString());
     assertEquals(20_000_000, tree.path("emulatedLagNs").asLong());
     assertEquals(2, tree.path("steps").size());
     for (JsonNode step : tree.path("steps")) {

@@ -3,12 +3,12 @@ package org.ackmark.bench.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.stream.Stream;
 import org.ackmark.bench.cli.Invocation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class DeadReplicaIT {
   /** The long warm-up leaves the killed replica with more counts than the window has. */
@@ -36,7 +36,7 @@ class DeadReplicaIT {
       assertTrue(json.at("/tradeoffs/0/rows/0/healthyPerSecond").asDouble() > 0, run.out());
       assertTrue(json.at("/observations/0/syncsPerCommit").isMissingNode(), run.out());
       assertTrue(
-          json.at("/sweep/sentences/0").asText().contains("acknowledges nothing"), run.out());
+          json.at("/sweep/sentences/0").asString().contains("acknowledges nothing"), run.out());
     }
   }
 }

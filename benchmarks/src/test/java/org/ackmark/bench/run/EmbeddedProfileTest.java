@@ -3,7 +3,6 @@ package org.ackmark.bench.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.json.JsonMapper;
 
 class EmbeddedProfileTest {
 
@@ -199,7 +199,7 @@ class EmbeddedProfileTest {
         List.of("commitsPerSecond", "commitsPerSecond", "commitsPerSecond", "p50Ns"),
         new JsonMapper()
             .valueToTree(ProfileReader.read("gate").resolvedTree())
-            .findValuesAsText("primaryMetric"));
+            .findValuesAsString("primaryMetric"));
   }
 
   private static String figures(Estimate estimate) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,6 +11,7 @@ import org.ackmark.results.GateQuestion;
 import org.ackmark.results.Point;
 import org.ackmark.results.files.StoredRun;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A comparison that stops too early, or wastes time. */
 class StoppingRuleTest {
@@ -54,7 +54,7 @@ class StoppingRuleTest {
   }
 
   private Set<Point> decided(int blocks, double marginPercent) {
-    ObjectNode profile = recorded.run().profile().deepCopy();
+    ObjectNode profile = (ObjectNode) recorded.run().profile().deepCopy();
     new GateQuestion(marginPercent, 1, 1).putInto(profile);
     return StoppingRule.decided(
         new StoredRun(

@@ -3,14 +3,14 @@ package org.ackmark.bench.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.bench.cli.Invocation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class TradeoffsIT {
   @Test
@@ -36,11 +36,12 @@ class TradeoffsIT {
       assertTrue(run.err().contains("block 1 of 1 done") && !run.err().contains("[1/"), run.err());
       JsonNode json = new JsonMapper().readTree(run.out());
       JsonNode rows = json.at("/tradeoffs/0/rows");
-      assertEquals(List.of("sync alone", "sync 2 of 3"), rows.findValuesAsText("name"));
+      assertEquals(List.of("sync alone", "sync 2 of 3"), rows.findValuesAsString("name"));
       assertEquals(
-          List.of("none", "none", "all", "none", "none", "none"), rows.findValuesAsText("extent"));
-      assertEquals(Set.of("confirmed"), Set.copyOf(rows.findValuesAsText("check")));
-      assertEquals(List.of("0", "1"), rows.findValuesAsText("machines"));
+          List.of("none", "none", "all", "none", "none", "none"),
+          rows.findValuesAsString("extent"));
+      assertEquals(Set.of("confirmed"), Set.copyOf(rows.findValuesAsString("check")));
+      assertEquals(List.of("0", "1"), rows.findValuesAsString("machines"));
       assertEquals(2, rows.findValues("loneP50Ns").size());
       for (JsonNode window : json.path("observations")) {
         assertTrue(

@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.Versioned;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -30,6 +28,8 @@ import org.ackmark.wal.spi.LogProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.Versioned;
+import tools.jackson.core.json.JsonFactory;
 
 /** What a plugin's log can load, and what its hash covers. */
 class PluginTest {
@@ -123,6 +123,14 @@ class PluginTest {
     Class<?> lacking = loader(own).loadClass(JsonFactory.class.getName());
     assertNotSame(JsonFactory.class, lacking);
     assertEquals(own, source(lacking.getClassLoader().loadClass(Versioned.class.getName())));
+  }
+
+  @Test
+  void shouldNotLoseTheJacksonThatEarlierReleasesSupplied() throws Exception {
+    Class<?> type = loader().loadClass("com.fasterxml.jackson.databind.ObjectMapper");
+    Object mapper = type.getConstructor().newInstance();
+    assertEquals(
+        "[1]", type.getMethod("writeValueAsString", Object.class).invoke(mapper, List.of(1)));
   }
 
   @Test

@@ -3,8 +3,6 @@ package org.ackmark.bench.systems;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class ExplainCommandTest {
   @TempDir private Path runs;
@@ -33,8 +33,8 @@ class ExplainCommandTest {
     JsonNode tree = new JsonMapper().readTree(Invocation.of("explain", "etcd", "--json").out());
     JsonNode usual = tree.at("/systems/0/settings/0");
     assertTrue(usual.path("default").asBoolean(), usual.toString());
-    assertEquals("POWER_LOSS", usual.path("guarantee").asText());
-    assertEquals("p99<10ms", tree.at("/systems/0/requires/slo").asText());
+    assertEquals("POWER_LOSS", usual.path("guarantee").asString());
+    assertEquals("p99<10ms", tree.at("/systems/0/requires/slo").asString());
   }
 
   @ParameterizedTest
@@ -58,7 +58,7 @@ class ExplainCommandTest {
     String text = Invocation.of("explain", system, lines).out();
     JsonNode tree = json(system, lines);
     String warnings =
-        String.join(" ", tree.path("warnings").valueStream().map(JsonNode::asText).toList());
+        String.join(" ", tree.path("warnings").valueStream().map(JsonNode::asString).toList());
     assertTrue(warnings.contains(warning), warnings);
     assertTrue(warnings.startsWith(flat(text.split("\n\n", 2)[0])), text);
     int at = 0;
@@ -67,11 +67,11 @@ class ExplainCommandTest {
           setting
               .path("set")
               .propertyStream()
-              .map(it -> it.getKey() + " = " + it.getValue().asText())
+              .map(it -> it.getKey() + " = " + it.getValue().asString())
               .toList();
       at = flat(text).indexOf(String.join(", ", values), at);
       assertTrue(at >= 0, text);
-      at = flat(text).indexOf(setting.path("onlyIf").asText(""), at);
+      at = flat(text).indexOf(setting.path("onlyIf").asString(""), at);
       assertTrue(at >= 0, text);
     }
   }
@@ -80,10 +80,10 @@ class ExplainCommandTest {
   void shouldNotLetTheJsonPassOverAConditionOrAnInterval() throws IOException {
     assertEquals(
         "you also set appendonly = yes (the default is no)",
-        json("redis", "appendfsync always").at("/systems/0/settings/1/onlyIf").asText());
+        json("redis", "appendfsync always").at("/systems/0/settings/1/onlyIf").asString());
     JsonNode interval = json("nats", "sync_interval: 1h");
-    assertEquals("sync_interval=1h", interval.at("/notInLosses/0").asText());
-    assertEquals("sync_interval=1h", interval.at("/notDescribed/0").asText());
+    assertEquals("sync_interval=1h", interval.at("/notInLosses/0").asString());
+    assertEquals("sync_interval=1h", interval.at("/notDescribed/0").asString());
   }
 
   @ParameterizedTest

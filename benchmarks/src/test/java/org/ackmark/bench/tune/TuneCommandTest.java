@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class TuneCommandTest {
   @TempDir private Path folder;
@@ -79,7 +79,7 @@ class TuneCommandTest {
     JsonNode tree = new JsonMapper().readTree(invocation.out());
     List<String> settings =
         StreamSupport.stream(tree.get("settings").spliterator(), false)
-            .map(JsonNode::textValue)
+            .map(JsonNode::stringValue)
             .toList();
     assertTrue(settings.contains("async (interval 5ms, maxLag 10ms)"), settings::toString);
     assertTrue(tree.get("timeNs").longValue() <= 300_000_000_000L, tree::toString);
@@ -91,12 +91,13 @@ class TuneCommandTest {
     Path file =
         Files.writeString(folder.resolve("tuned.yaml"), "variant: async\nlagNs: 30000000\n");
     JsonNode load = dryRun("load", "--rate", "1k/s", "--tuned", file.toString());
-    assertEquals("async", load.get("variants").get(0).textValue());
+    assertEquals("async", load.get("variants").get(0).stringValue());
     assertEquals(4, load.get("blocks").intValue());
     assertTrue(load.get("overrides").toString().contains("async.maxLag=30ms"), load::toString);
     JsonNode run = dryRun("run", "smoke", "--tuned", file.toString());
     assertTrue(run.get("observations").size() > 0, run::toString);
-    run.get("observations").forEach(each -> assertEquals("async", each.get("variant").textValue()));
+    run.get("observations")
+        .forEach(each -> assertEquals("async", each.get("variant").stringValue()));
   }
 
   @Test
@@ -106,7 +107,7 @@ class TuneCommandTest {
             folder.resolve("tuned.yaml"), "# replication: log-3-2-2-received\nvariant: async\n");
     assertEquals(Variant.ASYNC, WalOptions.read(file).variant());
     JsonNode load = dryRun("load", "--rate", "1k/s", "--tuned", file.toString());
-    assertEquals("log-3-2-2-received", load.get("replications").get(0).textValue());
+    assertEquals("log-3-2-2-received", load.get("replications").get(0).stringValue());
     Invocation both =
         Invocation.of("load", "--tuned", file.toString(), "--quorum", "3/2/2", "--dry-run");
     assertTrue(both.err().contains("omit --quorum"), both.err());

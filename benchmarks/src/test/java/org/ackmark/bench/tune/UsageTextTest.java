@@ -3,8 +3,6 @@ package org.ackmark.bench.tune;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class UsageTextTest {
   private static final Path TUNED = Path.of("src/test/resources/released/runs/tune");
@@ -66,7 +66,7 @@ class UsageTextTest {
     JsonNode measured = new JsonMapper().readTree(load.out()).get("replications");
     assertEquals(failures == Failures.ZONE ? 2 : 1, measured.size(), measured::toString);
     assertEquals(
-        terms.replication(Level.SYNCED).label(), measured.get(measured.size() - 1).textValue());
+        terms.replication(Level.SYNCED).label(), measured.get(measured.size() - 1).stringValue());
   }
 
   /** Returns the printed command as one line. */

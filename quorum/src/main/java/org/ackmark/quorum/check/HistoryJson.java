@@ -3,12 +3,6 @@ package org.ackmark.quorum.check;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +12,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Writes and reads an operation history as JSON for the Porcupine linearizability checker. A Go
@@ -40,7 +43,7 @@ import java.util.Locale;
  * observes it.
  */
 public final class HistoryJson {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final ObjectMapper MAPPER = JsonMapper.builderWithJackson2Defaults().build();
   private static final ObjectWriter WRITER = MAPPER.writerFor(OperationJson.class);
   private static final ObjectReader READER = MAPPER.readerFor(OperationJson.class);
 
@@ -79,7 +82,9 @@ public final class HistoryJson {
     try (InputStream in = Files.newInputStream(file);
         JsonParser parser = MAPPER.createParser(in)) {
       return History.of(operations(parser, file));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonIOException e) {
+      throw e.getCause();
+    } catch (JacksonException e) {
       long offset = e.getLocation() == null ? 0 : e.getLocation().getByteOffset();
       throw new BadHistoryException(file, offset, e.getOriginalMessage(), e);
     }
@@ -91,9 +96,11 @@ public final class HistoryJson {
     }
     List<Operation> operations = new ArrayList<>();
     while (parser.nextToken() != JsonToken.END_ARRAY) {
-      OperationJson line = READER.readValue(parser);
       try {
+        OperationJson line = READER.readValue(parser);
         operations.add(line.operation());
+      } catch (DatabindException e) { // it has no offset for an unknown field
+        throw bad(file, parser, e.getOriginalMessage(), e);
       } catch (IllegalArgumentException e) {
         throw bad(file, parser, e.getMessage(), e);
       }

@@ -128,6 +128,6 @@ final class Pem {
     } catch (InvalidNameException | CertificateException e) {
       return List.of(); // the certificate has no readable name
     }
-    return names;
+    return List.copyOf(names);
   }
 }

@@ -127,6 +127,6 @@ public record Answer(
     if (!remark.isEmpty()) {
       lines.add(remark);
     }
-    return lines;
+    return List.copyOf(lines);
   }
 }

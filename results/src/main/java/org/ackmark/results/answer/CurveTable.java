@@ -41,7 +41,7 @@ public final class CurveTable {
     this.observations = observations;
     this.evidence = evidence;
     this.curves = LoadCurve.of(names, observations);
-    this.objective = StoredObjective.parse(names.profile().path("slo").asText());
+    this.objective = StoredObjective.parse(names.profile().path("slo").asString(""));
   }
 
   /** Returns the answer and the table; with {@code verbose} also all that is known of each rate. */
@@ -163,7 +163,7 @@ public final class CurveTable {
           "  ",
           MEETS.strip()
               + ": every block met "
-              + names.profile().path("slo").asText()
+              + names.profile().path("slo").asString("")
               + ". The highest rate ignores that limit.");
     }
     if (curves.stream().anyMatch(this::dropsSyncs)) {

@@ -1,6 +1,5 @@
 package org.ackmark.results.baseline;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import org.ackmark.results.compare.SessionComparison;
 import org.ackmark.results.compare.SetupChange;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.text.Phrases;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A series of runs, with the gate's verdict on its last one. The gate's exit code, its summary and

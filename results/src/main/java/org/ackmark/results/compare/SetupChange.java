@@ -1,8 +1,5 @@
 package org.ackmark.results.compare;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +9,9 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.files.ProfileHash;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.text.Phrases;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A fact of the machine's fingerprint, or a key of the profile, that differs between two runs.
@@ -97,9 +97,8 @@ public record SetupChange(String fact, String before, String after) {
 
   private static void add(List<SetupChange> changes, String key, JsonNode before, JsonNode after) {
     if (before.isObject() && after.isObject()) {
-      Set<String> names = new TreeSet<>();
-      before.fieldNames().forEachRemaining(names::add);
-      after.fieldNames().forEachRemaining(names::add);
+      Set<String> names = new TreeSet<>(before.propertyNames());
+      names.addAll(after.propertyNames());
       names.forEach(name -> add(changes, key + "." + name, before.path(name), after.path(name)));
     } else if (before.isArray() && after.isArray()) {
       for (int i = 0; i < Math.max(before.size(), after.size()); i++) {
@@ -114,6 +113,6 @@ public record SetupChange(String fact, String before, String after) {
     if (value.isMissingNode()) {
       return "absent";
     }
-    return value.isValueNode() ? value.asText() : value.path("label").asText("present");
+    return value.isValueNode() ? value.asString("") : value.path("label").asString("present");
   }
 }

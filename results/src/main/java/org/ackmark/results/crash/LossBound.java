@@ -150,6 +150,6 @@ public record LossBound(long commits, long ns, long bytes) {
     if (bytes != UNLIMITED) {
       limits.add(Quantities.size(bytes));
     }
-    return limits;
+    return List.copyOf(limits);
   }
 }

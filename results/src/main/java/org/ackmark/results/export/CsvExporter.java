@@ -1,28 +1,24 @@
 package org.ackmark.results.export;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.ackmark.results.json.JsonText;
+import org.ackmark.results.json.PlainJson;
 import org.ackmark.results.report.Printout;
 import org.ackmark.results.text.Phrases;
+import tools.jackson.databind.JsonNode;
 
 /** Exports the main table of any stored result, with the field names and values of its JSON. */
 final class CsvExporter {
-  private static final JsonMapper JSON = new JsonMapper();
-
   private CsvExporter() {}
 
   static String export(List<Printout> results) {
     List<Map<String, Object>> rows = new ArrayList<>();
     for (Printout result : results) {
-      for (JsonNode row : tree(result.rows())) {
+      for (JsonNode row : PlainJson.MAPPER.readTree(JsonText.pretty(result.rows()))) {
         Map<String, Object> cells = new LinkedHashMap<>(Map.of("run", result.name()));
         flatten("", row, cells);
         rows.add(cells);
@@ -33,20 +29,12 @@ final class CsvExporter {
     return Csv.table(fields.filter(name -> !name.contains(".")).toList(), rows);
   }
 
-  private static JsonNode tree(List<?> rows) {
-    try {
-      return JSON.readTree(JsonText.pretty(rows));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   /** Nested fields get dotted names. Lists, such as time series, fit no cell. */
   private static void flatten(String name, JsonNode node, Map<String, Object> cells) {
     node.properties()
         .forEach(it -> flatten(Phrases.joined(".", name, it.getKey()), it.getValue(), cells));
     if (node.isValueNode() && !node.isNull()) {
-      cells.put(name, node.isNumber() ? node.numberValue() : node.asText());
+      cells.put(name, node.isNumber() ? node.numberValue() : node.asString(""));
     }
   }
 }

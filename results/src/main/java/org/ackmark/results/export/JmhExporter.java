@@ -1,8 +1,5 @@
 package org.ackmark.results.export;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -16,6 +13,9 @@ import org.ackmark.results.environment.Jdk;
 import org.ackmark.results.jmh.JmhScore;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.summary.Groups;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Exports a run in JMH's JSON result format, with JMH's field order. Each JVM becomes a fork, and
@@ -79,7 +79,7 @@ final class JmhExporter {
   }
 
   private static void putTimes(ObjectNode result, ExportedRun run, PointSeries series) {
-    long warmUpNs = run.run().profile().at("/observation/warmUpNs").longValue();
+    long warmUpNs = run.run().profile().at("/observation/warmUpNs").longValue(0);
     long[] durations =
         series.observations().stream().mapToLong(Observation::durationNs).sorted().toArray();
     result.put("warmupIterations", warmUpNs > 0 ? 1 : 0);
@@ -147,7 +147,7 @@ final class JmhExporter {
   private static Collection<List<Integer>> forks(ExportedRun run, PointSeries series) {
     boolean rehearsed =
         series.headline().rate()
-            && run.run().profile().at("/observation/rehearsalNs").longValue() > 0;
+            && run.run().profile().at("/observation/rehearsalNs").longValue(0) > 0;
     List<Observation> all = series.observations();
     return Groups.by(
             IntStream.range(0, all.size()).boxed().toList(),

@@ -1,8 +1,5 @@
 package org.ackmark.results.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -10,6 +7,9 @@ import org.ackmark.results.GateQuestion;
 import org.ackmark.results.RunRequest;
 import org.ackmark.results.environment.Fingerprint;
 import org.ackmark.results.jmh.JmhRun;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Hashes the effective settings of a benchmark profile to 16 hexadecimal digits. Runs with equal

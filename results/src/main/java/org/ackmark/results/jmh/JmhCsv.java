@@ -1,7 +1,5 @@
 package org.ackmark.results.jmh;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +13,8 @@ import java.util.regex.Pattern;
 import org.ackmark.results.Metric;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.json.JsonReader;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the files of {@code -rf csv} and {@code -rf scsv} as JMH's JSON without raw data. */
 final class JmhCsv {

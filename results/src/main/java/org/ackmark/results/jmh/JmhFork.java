@@ -1,8 +1,5 @@
 package org.ackmark.results.jmh;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +7,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.results.Metric;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The score of one JVM in a JMH result. Iterations in one JVM share its compiled code and heap
@@ -32,7 +32,7 @@ record JmhFork(Metric metric, double value, long durationNs, String failure) {
    * @throws IllegalArgumentException if the mode is unknown, or the unit does not fit it
    */
   static List<JmhFork> of(JsonNode result) {
-    String mode = result.path("mode").asText();
+    String mode = result.path("mode").asString("");
     Metric metric =
         switch (mode) {
           case "thrpt" -> Metric.OPERATIONS_PER_SECOND;
@@ -42,7 +42,7 @@ record JmhFork(Metric metric, double value, long durationNs, String failure) {
                   "the mode '" + mode + "' is none of thrpt, avgt, sample and ss");
         };
     JsonNode primary = result.path("primaryMetric");
-    double factor = factor(metric, primary.path("scoreUnit").asText());
+    double factor = factor(metric, primary.path("scoreUnit").asString(""));
     JsonNode raw = rawData(result);
     List<JmhFork> forks = new ArrayList<>();
     for (int i = 0; i < Math.max(1, raw.size()); i++) {
@@ -58,7 +58,7 @@ record JmhFork(Metric metric, double value, long durationNs, String failure) {
 
   /** If a benchmark throws, JMH keeps what it has measured until then, and exits with 0. */
   private static String cutShort(JsonNode found, JsonNode declared, String what) {
-    boolean whole = found.isEmpty() || found.size() >= declared.asInt();
+    boolean whole = found.isEmpty() || found.size() >= declared.asInt(0);
     return whole
         ? null
         : "JMH recorded only %s of %s %s; with -foe true it stops at the cause"
@@ -115,14 +115,14 @@ record JmhFork(Metric metric, double value, long durationNs, String failure) {
 
   /** JMH writes NaN and the infinities as text. */
   static double number(JsonNode node) {
-    return node.isNumber() ? node.doubleValue() : Double.NaN;
+    return node.doubleValue(Double.NaN);
   }
 
   /** A single shot has no configured time: it lasts as long as its score says. */
   private static long durationNs(JsonNode result, double shotNs) {
-    Matcher time = DURATION.matcher(result.path("measurementTime").asText());
+    Matcher time = DURATION.matcher(result.path("measurementTime").asString(""));
     double eachNs =
-        time.matches() && !result.path("mode").asText().equals("ss")
+        time.matches() && !result.path("mode").asString("").equals("ss")
             ? Long.parseLong(time.group(1)) * UNIT_NS.getOrDefault(time.group(2), 0.0)
             : shotNs;
     return Math.max(1, Math.round(eachNs * result.path("measurementIterations").asInt(1)));

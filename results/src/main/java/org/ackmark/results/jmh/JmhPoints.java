@@ -1,7 +1,5 @@
 package org.ackmark.results.jmh;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
@@ -14,6 +12,8 @@ import java.util.regex.Pattern;
 import org.ackmark.results.Point;
 import org.ackmark.results.environment.Fingerprint;
 import org.ackmark.results.json.Redactor;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Names the benchmarks of one JMH result file. Class, method, mode and parameters form the point's
@@ -45,8 +45,8 @@ final class JmhPoints {
   }
 
   Point of(JsonNode result) {
-    String benchmark = result.path("benchmark").asText();
-    String mode = result.path("mode").asText();
+    String benchmark = result.path("benchmark").asString("");
+    String mode = result.path("mode").asString("");
     List<String> words = new ArrayList<>(List.of(withoutPackage(benchmark), mode));
     parameters(result).forEach(parameter -> words.add(named(result, parameter)));
     int batch = result.path("measurementBatchSize").asInt(1);
@@ -67,18 +67,18 @@ final class JmhPoints {
     JsonNode primary = result.path("primaryMetric");
     for (var it : result.path("secondaryMetrics").properties()) {
       boolean alike = primary.path("scoreUnit").equals(it.getValue().path("scoreUnit"));
-      boolean counted = it.getValue().path("score").asDouble() > 0; // a method always runs
+      boolean counted = it.getValue().path("score").asDouble(0) > 0; // a method always runs
       if (alike && counted && it.getKey().chars().allMatch(Character::isJavaIdentifierPart)) {
-        String name = result.path("benchmark").asText() + ":" + it.getKey();
+        String name = result.path("benchmark").asString("") + ":" + it.getKey();
         all.add(result.deepCopy().put("benchmark", name).set("primaryMetric", it.getValue()));
-        parts.accept(it.getValue().path("score").asDouble());
+        parts.accept(it.getValue().path("score").asDouble(0));
       }
     }
-    double score = primary.path("score").asDouble();
+    double score = primary.path("score").asDouble(Double.NaN);
     boolean sum = Math.abs(parts.getSum() - score) <= 0.02 * score; // of rates
     boolean mean = parts.getMin() <= score && score <= parts.getMax(); // of times
-    boolean whole = result.path("mode").asText().equals("thrpt") ? sum : mean;
-    boolean threads = parts.getCount() > 1 && parts.getCount() <= result.path("threads").asInt();
+    boolean whole = result.path("mode").asString("").equals("thrpt") ? sum : mean;
+    boolean threads = parts.getCount() > 1 && parts.getCount() <= result.path("threads").asInt(0);
     return whole && threads ? all : List.of(result);
   }
 
@@ -90,7 +90,7 @@ final class JmhPoints {
     Map<String, String> params = new TreeMap<>();
     result
         .path("params")
-        .forEachEntry((name, value) -> params.put(name, name + "=" + value.asText()));
+        .forEachEntry((name, value) -> params.put(name, name + "=" + value.asString("")));
     return List.copyOf(params.values());
   }
 
@@ -106,7 +106,7 @@ final class JmhPoints {
 
   /** The methods of a group have the parameters of the group. */
   private List<String> key(JsonNode result, String parameter) {
-    return List.of(result.path("benchmark").asText().split(":", 2)[0], redacted(parameter));
+    return List.of(result.path("benchmark").asString("").split(":", 2)[0], redacted(parameter));
   }
 
   private String redacted(String parameter) {

@@ -1,9 +1,5 @@
 package org.ackmark.results.jmh;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -16,6 +12,10 @@ import org.ackmark.results.Metric;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.json.JsonReader;
 import org.ackmark.results.summary.Groups;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and merges JMH's JSON result files, which list one result per benchmark and parameter set.
@@ -81,8 +81,8 @@ public final class JmhResults {
 
   private static ObjectNode checked(Path file, int index, JsonNode element) {
     if (element instanceof ObjectNode result
-        && result.path("benchmark").isTextual()
-        && result.path("mode").isTextual()
+        && result.path("benchmark").isString()
+        && result.path("mode").isString()
         && isMetric(result.path("primaryMetric"))) {
       return result;
     }
@@ -92,7 +92,7 @@ public final class JmhResults {
 
   private static boolean isMetric(JsonNode metric) {
     JsonNode score = metric.path("score");
-    return (score.isNumber() || score.isTextual()) && metric.path("scoreUnit").isTextual();
+    return (score.isNumber() || score.isString()) && metric.path("scoreUnit").isString();
   }
 
   /** Returns a key that is equal for results that belong together. */
@@ -113,8 +113,8 @@ public final class JmhResults {
     ObjectNode joined = group.getFirst().deepCopy();
     List<List<ObjectNode>> jvms = List.copyOf(Groups.by(group, JmhResults::jvm).values());
     int forks =
-        jvms.stream().mapToInt(it -> Math.max(1, it.getFirst().path("forks").asInt())).sum();
-    joined.put("forks", jvms.size() == 1 ? joined.path("forks").asInt() : forks);
+        jvms.stream().mapToInt(it -> Math.max(1, it.getFirst().path("forks").asInt(0))).sum();
+    joined.put("forks", jvms.size() == 1 ? joined.path("forks").asInt(0) : forks);
     joined.put(
         "measurementIterations",
         joined.path("measurementIterations").asInt(1)
@@ -162,7 +162,7 @@ public final class JmhResults {
 
   private static ObjectNode joinMetric(List<ObjectNode> group, String pointer) {
     List<JsonNode> parts = metrics(group, pointer);
-    ObjectNode metric = parts.getFirst().deepCopy();
+    ObjectNode metric = (ObjectNode) parts.getFirst().deepCopy();
     ArrayNode forks = JsonNodeFactory.instance.arrayNode();
     for (List<ObjectNode> ofJvm : Groups.by(group, JmhResults::jvm).values()) {
       Stream<JsonNode> raw =

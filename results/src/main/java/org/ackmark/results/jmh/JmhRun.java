@@ -1,9 +1,5 @@
 package org.ackmark.results.jmh;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -38,6 +34,10 @@ import org.ackmark.results.environment.Kernel;
 import org.ackmark.results.environment.Memory;
 import org.ackmark.results.json.JsonReader;
 import org.ackmark.results.json.Redactor;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The results of any JMH benchmarks, as a run with one observation for each fork. Of the secondary
@@ -100,7 +100,7 @@ public record JmhRun(Run run, List<Observation> observations) {
         redactor,
         results ->
             results.stream()
-                .map(it -> it.hashCode() + " " + it.at("/primaryMetric/score").asText())
+                .map(it -> it.hashCode() + " " + it.at("/primaryMetric/score").asString(""))
                 .toList()
                 .toString());
   }
@@ -130,7 +130,7 @@ public record JmhRun(Run run, List<Observation> observations) {
             result
                 .path("primaryMetric")
                 .optional(rounding)
-                .ifPresent(it -> builder.metric(rounding, it.asDouble()));
+                .ifPresent(it -> builder.metric(rounding, it.asDouble(0)));
             observations.add(observation(builder, fork, date));
           }
         }
@@ -147,7 +147,7 @@ public record JmhRun(Run run, List<Observation> observations) {
    * Joins the parts of a run, such as a file for each class. Their directory names and dates it.
    */
   public static Run joined(Path folder, List<Run> parts) {
-    ObjectNode profile = parts.getFirst().profile().deepCopy();
+    ObjectNode profile = (ObjectNode) parts.getFirst().profile().deepCopy();
     ArrayNode variants = profile.putArray("variants");
     parts.forEach(part -> part.profile().path("variants").forEach(variants::add));
     String digests = parts.stream().map(JmhRun::digest).sorted().collect(Collectors.joining());
@@ -165,12 +165,12 @@ public record JmhRun(Run run, List<Observation> observations) {
 
   /** Returns a hash of the results of such a run, which is equal for copies of a file. */
   public static String digest(Run run) {
-    return run.profile().path(FILE).path(DIGEST).asText();
+    return run.profile().path(FILE).path(DIGEST).asString("");
   }
 
   /** Returns whether each result of such a run had the values of its forks. */
   public static boolean hasRawData(Run run) {
-    return run.profile().path(FILE).path(RAW_DATA).asBoolean();
+    return run.profile().path(FILE).path(RAW_DATA).asBoolean(false);
   }
 
   /**
@@ -179,13 +179,13 @@ public record JmhRun(Run run, List<Observation> observations) {
    */
   public static Environment environment(Run run) {
     JsonNode file = run.profile().path(FILE);
-    String version = file.path("jdkVersion").asText(UNKNOWN);
+    String version = file.path("jdkVersion").asString(UNKNOWN);
     return EnvironmentBuilder.builder()
         .fingerprint(UNKNOWN)
         .takenAt(run.startedAt())
         .cpu(new Cpu(UNKNOWN, UNKNOWN, null, null, 1, null, null, null))
         .kernel(new Kernel(UNKNOWN, UNKNOWN, null, null, null, null))
-        .jdk(new Jdk(UNKNOWN, version, file.path("vmName").textValue(), null, null, false))
+        .jdk(new Jdk(UNKNOWN, version, file.path("vmName").stringValue(null), null, null, false))
         .memory(new Memory(0, null))
         .targets(List.of())
         .build();
@@ -220,14 +220,15 @@ public record JmhRun(Run run, List<Observation> observations) {
   private static Parameters settings(JsonNode result, Redactor redactor) {
     Map<String, String> settings = new HashMap<>();
     for (String field : List.of("jmhVersion", "jdkVersion", "vmName", "vmVersion")) {
-      settings.put(field, result.path(field).asText(UNKNOWN));
+      settings.put(field, result.path(field).asString(UNKNOWN));
     }
     for (String phase : List.of("warmup", "measurement")) {
-      String time = result.path(phase + "Time").asText(UNKNOWN);
-      settings.put(phase, result.path(phase + "Iterations").asText(UNKNOWN) + " x " + time);
+      String time = result.path(phase + "Time").asString(UNKNOWN);
+      settings.put(phase, result.path(phase + "Iterations").asString(UNKNOWN) + " x " + time);
     }
     JsonNode arguments = redactor.redact(result.path("jvmArgs"));
-    String all = arguments.valueStream().map(JsonNode::asText).collect(Collectors.joining(" "));
+    String all =
+        arguments.valueStream().map(it -> it.asString("")).collect(Collectors.joining(" "));
     settings.put("jvmArgs", arguments.isArray() ? all : UNKNOWN);
     return Parameters.of(settings);
   }
@@ -239,7 +240,7 @@ public record JmhRun(Run run, List<Observation> observations) {
     file.put(DIGEST, Fingerprint.hash(digested));
     file.put(RAW_DATA, results.stream().noneMatch(it -> JmhFork.rawData(it).isEmpty()));
     for (String field : List.of("jdkVersion", "vmName")) {
-      file.put(field, results.getFirst().path(field).asText(UNKNOWN));
+      file.put(field, results.getFirst().path(field).asString(UNKNOWN));
     }
     ArrayNode variants = profile.putArray("variants");
     metrics.forEach(
@@ -253,7 +254,7 @@ public record JmhRun(Run run, List<Observation> observations) {
         String.valueOf(file.getFileName())
             .replaceAll("^\\.+|\\.(json|s?csv)$", "")
             .replaceAll("[^A-Za-z0-9._-]+", "-");
-    String id = name + "-" + profile.path(FILE).path(DIGEST).asText().substring(0, ID_DIGITS);
+    String id = name + "-" + profile.path(FILE).path(DIGEST).asString("").substring(0, ID_DIGITS);
     return Run.started(id, METHOD_VERSION, UNKNOWN, "jmh", profile, 0, List.of(), null, date)
         .ended(RunStatus.COMPLETE, null, date);
   }

@@ -1,11 +1,11 @@
 package org.ackmark.results.jmh;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.DoubleNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.Arrays;
 import org.apache.commons.statistics.distribution.TDistribution;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.DoubleNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The statistics that JMH computes from a benchmark's iterations: the mean, the percentiles and the
@@ -84,6 +84,6 @@ public final class JmhScore {
   private static JsonNode number(double value) {
     return Double.isFinite(value)
         ? DoubleNode.valueOf(value)
-        : TextNode.valueOf(Double.isNaN(value) ? "NaN" : value > 0 ? "+INF" : "-INF");
+        : StringNode.valueOf(Double.isNaN(value) ? "NaN" : value > 0 ? "+INF" : "-INF");
   }
 }

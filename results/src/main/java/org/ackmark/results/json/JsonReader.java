@@ -1,11 +1,5 @@
 package org.ackmark.results.json;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +11,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.SchemaVersion;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * Reads JSON result files of one schema version. Unknown fields are normally rejected. They are
@@ -59,9 +61,11 @@ public final class JsonReader {
   /** Passes on each element of a list, so that the file may be of any size. */
   public static void elements(Path file, String what, Consumer<JsonNode> action) {
     ObjectReader one =
-        Mapping.JSON.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-    try (JsonParser parser = Mapping.JSON.createParser(Files.newInputStream(file))) {
-      parser.enable(JsonParser.Feature.USE_FAST_DOUBLE_PARSER);
+        Mapping.JSON
+            .reader()
+            .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .with(StreamReadFeature.USE_FAST_DOUBLE_PARSER);
+    try (JsonParser parser = one.createParser(Files.newInputStream(file))) {
       if (parser.nextToken() == null) {
         throw new ResultsException(file, "empty");
       }
@@ -73,7 +77,9 @@ public final class JsonReader {
         String problem = list ? "unexpected text after the list of " : "not a list of ";
         throw new ResultsException(file, parser.currentLocation().getLineNr(), problem + what);
       }
-    } catch (JsonProcessingException e) {
+    } catch (JacksonIOException e) {
+      throw ResultsException.unreadable(file, e.getCause());
+    } catch (JacksonException e) {
       throw Problem.in(file, 0, new byte[0], e);
     } catch (IOException e) {
       throw ResultsException.unreadable(file, e);
@@ -86,7 +92,7 @@ public final class JsonReader {
    * @throws ResultsException if it has none, or one that this build can't read
    */
   public static SchemaVersion version(Path file) {
-    String text = tree(file).path("schemaVersion").textValue();
+    String text = tree(file).path("schemaVersion").stringValue(null);
     if (text == null) {
       throw new ResultsException(file, "schemaVersion is missing");
     }
@@ -172,10 +178,8 @@ public final class JsonReader {
         throw new ResultsException(file, firstLine + 1, "expected an object, found null");
       }
       return value;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw Problem.in(file, firstLine, text, e);
-    } catch (IOException e) {
-      throw ResultsException.unreadable(file, e);
     }
   }
 
@@ -190,7 +194,7 @@ public final class JsonReader {
   private static boolean whole(byte[] text) {
     try {
       return Mapping.JSON.readTree(text).isObject();
-    } catch (IOException _) {
+    } catch (JacksonException _) {
       return false;
     }
   }

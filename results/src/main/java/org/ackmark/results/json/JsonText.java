@@ -1,11 +1,11 @@
 package org.ackmark.results.json;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectWriter;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectWriter;
 
 /**
  * Serialises values as deterministic JSON, with sensitive text redacted. NaN and infinity are
@@ -13,11 +13,14 @@ import com.fasterxml.jackson.databind.ObjectWriter;
  */
 public final class JsonText {
   private static final Separators SEPARATORS =
-      Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER);
+      Separators.createDefaultInstance().withObjectNameValueSpacing(Separators.Spacing.AFTER);
 
   private static final ObjectWriter PRETTY =
-      Mapping.JSON.writer(
-          new DefaultPrettyPrinter(SEPARATORS).withObjectIndenter(new DefaultIndenter("  ", "\n")));
+      Mapping.JSON
+          .writer()
+          .with(
+              new DefaultPrettyPrinter(SEPARATORS)
+                  .withObjectIndenter(new DefaultIndenter("  ", "\n")));
 
   private JsonText() {}
 
@@ -41,7 +44,7 @@ public final class JsonText {
     requireFinite("", tree);
     try {
       return writer.writeValueAsString(tree) + "\n";
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException("value cannot be written: " + e.getOriginalMessage(), e);
     }
   }

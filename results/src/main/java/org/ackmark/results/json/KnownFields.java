@@ -1,16 +1,17 @@
 package org.ackmark.results.json;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.ackmark.results.ResultsException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * The valid JSON field names of a record and its nested records. They are used to report an unknown
@@ -49,7 +50,7 @@ final class KnownFields {
   /**
    * Checks an object or a list of objects whose text starts at {@code firstLine}, counted from 0.
    */
-  void check(Path file, int firstLine, byte[] text) throws IOException {
+  void check(Path file, int firstLine, byte[] text) {
     try (JsonParser parser = Mapping.JSON.createParser(text)) {
       parser.nextToken();
       checkValue(file, firstLine, parser);
@@ -58,11 +59,8 @@ final class KnownFields {
 
   /** Returns whether the record is written as a single value, and so has no fields. */
   private static boolean scalar(Class<?> record) {
-    return Mapping.JSON
-            .getSerializationConfig()
-            .introspect(Mapping.JSON.constructType(record))
-            .findJsonValueAccessor()
-        != null;
+    return Stream.of(record.getDeclaredMethods())
+        .anyMatch(it -> it.isAnnotationPresent(JsonValue.class));
   }
 
   private void addFields(Class<?> record) {
@@ -75,7 +73,7 @@ final class KnownFields {
     }
   }
 
-  private void checkValue(Path file, int firstLine, JsonParser parser) throws IOException {
+  private void checkValue(Path file, int firstLine, JsonParser parser) {
     if (this == ANY) {
       parser.skipChildren();
     } else if (parser.hasToken(JsonToken.START_OBJECT)) {
@@ -87,8 +85,8 @@ final class KnownFields {
     }
   }
 
-  private void checkObject(Path file, int firstLine, JsonParser parser) throws IOException {
-    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+  private void checkObject(Path file, int firstLine, JsonParser parser) {
+    for (String name = parser.nextName(); name != null; name = parser.nextName()) {
       KnownFields known = fields.get(name);
       if (known == null) {
         int line = firstLine + parser.currentLocation().getLineNr();

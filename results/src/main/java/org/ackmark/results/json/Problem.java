@@ -1,20 +1,19 @@
 package org.ackmark.results.json;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.exc.StreamReadException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.exc.InvalidFormatException;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.ResultsException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.exc.InvalidFormatException;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.exc.ValueInstantiationException;
 
 /** Translates Jackson's exceptions into messages for the user. */
 final class Problem {
@@ -25,13 +24,14 @@ final class Problem {
    * rejects a field as {@code name=value}, the line of that field is reported; Jackson only knows
    * where the record ends.
    */
-  static ResultsException in(Path file, int firstLine, byte[] text, JsonProcessingException cause) {
-    JsonLocation location = cause.getLocation();
+  static ResultsException in(Path file, int firstLine, byte[] text, JacksonException cause) {
+    TokenStreamLocation location = cause.getLocation();
     int line = location == null ? 1 : Math.max(1, location.getLineNr());
     if (cause instanceof ValueInstantiationException refused) {
       String path =
           refused.getPath().stream()
-              .map(step -> step.getFieldName() == null ? step.getIndex() : step.getFieldName())
+              .map(
+                  step -> step.getPropertyName() == null ? step.getIndex() : step.getPropertyName())
               .map(step -> "/" + step)
               .collect(Collectors.joining());
       line = lineOf(text, path + "/" + refusal(refused).split("=", 2)[0], line);
@@ -42,28 +42,28 @@ final class Problem {
   private static int lineOf(byte[] text, String pointer, int otherwise) {
     try (JsonParser parser = Mapping.JSON.createParser(text)) {
       while (parser.nextToken() != null) {
-        if (parser.hasToken(JsonToken.FIELD_NAME)
-            && parser.getParsingContext().pathAsPointer().toString().equals(pointer)) {
+        if (parser.hasToken(JsonToken.PROPERTY_NAME)
+            && parser.streamReadContext().pathAsPointer().toString().equals(pointer)) {
           return parser.currentTokenLocation().getLineNr();
         }
       }
       return otherwise;
-    } catch (IOException _) {
+    } catch (JacksonException _) {
       return otherwise; // the text after the record need not be valid JSON
     }
   }
 
-  private static String words(JsonProcessingException cause) {
+  private static String words(JacksonException cause) {
     return switch (cause) {
-      case JsonEOFException _ -> "truncated: the text ends inside a value";
+      case UnexpectedEndOfInputException _ -> "truncated: the text ends inside a value";
       case StreamReadException syntax -> "not JSON: " + firstLine(syntax.getOriginalMessage());
       case ValueInstantiationException refused -> at(refused) + refusal(refused);
       case InvalidFormatException format ->
           at(format) + expected(format.getTargetType()) + ", found " + format.getValue();
       case MismatchedInputException mismatch -> mismatch(mismatch);
-      case JsonMappingException mapping when mapping.getCause() instanceof StreamReadException e ->
+      case DatabindException mapping when mapping.getCause() instanceof StreamReadException e ->
           words(e);
-      case JsonMappingException mapping -> at(mapping) + firstLine(mapping.getOriginalMessage());
+      case DatabindException mapping -> at(mapping) + firstLine(mapping.getOriginalMessage());
       default -> firstLine(cause.getOriginalMessage());
     };
   }
@@ -79,7 +79,7 @@ final class Problem {
     if (message.startsWith("No content to map")) {
       return "empty";
     }
-    if (message.startsWith("Cannot map `null`")) {
+    if (message.startsWith("Cannot map `null`") || message.startsWith("Missing required")) {
       return fieldPath(mismatch) + " is missing";
     }
     if (message.startsWith("Trailing token")) {
@@ -110,15 +110,15 @@ final class Problem {
         };
   }
 
-  private static String at(JsonMappingException problem) {
+  private static String at(DatabindException problem) {
     String path = fieldPath(problem);
     return path.isEmpty() ? "" : path + ": ";
   }
 
-  private static String fieldPath(JsonMappingException problem) {
+  private static String fieldPath(DatabindException problem) {
     return problem.getPath().stream()
-        .map(
-            step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : step.getFieldName())
+        .map(step ->
+            step.getPropertyName() == null ? "[" + step.getIndex() + "]" : step.getPropertyName())
         .collect(Collectors.joining("."))
         .replace(".[", "[");
   }

@@ -1,10 +1,5 @@
 package org.ackmark.results.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +12,11 @@ import java.util.regex.Pattern;
 import org.ackmark.results.environment.Device;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.environment.Target;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Removes sensitive text from result files: secrets, serial numbers, host names, user names, and
@@ -146,7 +146,7 @@ public final class Redactor {
     return switch (node) {
       case ObjectNode object -> redact(object);
       case ArrayNode array -> redact(field, array);
-      case TextNode text -> TextNode.valueOf(redact(field, text.textValue()));
+      case StringNode text -> StringNode.valueOf(redact(field, text.stringValue(null)));
       default -> node;
     };
   }
@@ -164,10 +164,10 @@ public final class Redactor {
     for (JsonNode element : array) {
       String label = Rule.labelOfValueAfter(before);
       copy.add(
-          label != null && element.isTextual()
-              ? TextNode.valueOf("<" + label + ">")
+          label != null && element.isString()
+              ? StringNode.valueOf("<" + label + ">")
               : redact(field, element));
-      before = element.isTextual() ? element.textValue() : "";
+      before = element.isString() ? element.stringValue(null) : "";
     }
     return copy;
   }

@@ -95,7 +95,7 @@ final class AnswerSection {
     if (run.run().objectives() != null) {
       return run.run().objectives().stream().map(Objective::sentence).toList();
     }
-    String bounds = run.run().profile().path("slo").asText();
+    String bounds = run.run().profile().path("slo").asString("");
     return bounds.isEmpty()
         ? List.of()
         : List.of("The objective was " + bounds + ". The run did not record whether it was met.");

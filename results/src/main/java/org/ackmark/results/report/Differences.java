@@ -1,6 +1,5 @@
 package org.ackmark.results.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -11,6 +10,7 @@ import org.ackmark.results.Run;
 import org.ackmark.results.compare.EnvironmentDifference;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.RunView;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Renders the report section that lists the differences between two benchmark runs in machine,
@@ -91,12 +91,12 @@ final class Differences {
       node.properties().forEach(field -> add(name + "." + field.getKey(), field.getValue(), facts));
     } else if (node.isArray() && node.path(0).isObject()) {
       for (int i = 0; i < node.size(); i++) {
-        String place = name + "." + node.get(i).path("label").asText(Integer.toString(i));
+        String place = name + "." + node.get(i).path("label").asString(Integer.toString(i));
         facts.put(place, "there");
         add(place, node.get(i), facts);
       }
     } else {
-      facts.put(name, node.isTextual() ? node.textValue() : node.toString());
+      facts.put(name, node.isString() ? node.stringValue(null) : node.toString());
     }
   }
 }

@@ -1,5 +1,6 @@
 package org.ackmark.results.report;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ public record Printout(String name, Document document, List<?> rows) {
       @JsonUnwrapped Tradeoff row,
       int blocks,
       @JsonUnwrapped Cost cost,
-      @JsonUnwrapped Latency latency,
+      @JsonUnwrapped @JsonIgnoreProperties("p99Ns") Latency latency, // the row has it
       Map<String, Double> metrics) {
     static Row of(Tradeoff row) {
       Summary summary = row.summary();

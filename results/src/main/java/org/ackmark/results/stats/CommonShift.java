@@ -2,6 +2,7 @@ package org.ackmark.results.stats;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ final class CommonShift {
       removed.put(
           each, new Nights(own, restart > 0 ? List.of(restart) : List.of(), MARGINS * each.margin));
     }
-    return removed;
+    return Collections.unmodifiableMap(removed);
   }
 
   /**

@@ -1,6 +1,5 @@
 package org.ackmark.results.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Run;
 import org.ackmark.results.crash.MeasuredLoad;
 import org.ackmark.results.tradeoff.Tradeoff;
+import tools.jackson.databind.JsonNode;
 
 /** The settings in which the built-in logs of one variant differ within a run. Immutable. */
 final class LogSettings {
@@ -26,7 +26,7 @@ final class LogSettings {
             .filter(row -> !MeasuredLoad.of(row.observations().getFirst()).thirdParty())
             .map(row -> row.point().variant())
             .collect(Collectors.toSet());
-    run.profile().path("variants").forEach(log -> byLabel.put(log.path("label").asText(), log));
+    run.profile().path("variants").forEach(log -> byLabel.put(log.path("label").asString(""), log));
     byLabel.keySet().retainAll(builtIn);
   }
 
@@ -34,7 +34,7 @@ final class LogSettings {
   String log(Point point) {
     JsonNode own = byLabel.get(point.variant());
     return own != null && SECTIONS.stream().anyMatch(section -> varies(own, "/" + section))
-        ? own.path("variant").asText()
+        ? own.path("variant").asString("")
         : point.variant();
   }
 
@@ -63,7 +63,7 @@ final class LogSettings {
                 .map(log -> log.at(path))
                 .map(value ->
                     Axis.Value.of(
-                        key, name, value.isNumber() ? value.numberValue() : value.asText())));
+                        key, name, value.isNumber() ? value.numberValue() : value.asString(""))));
   }
 
   private boolean varies(JsonNode log, String path) {

@@ -42,7 +42,7 @@ final class FaultNotes {
           "A fault can raise the rate here, because that replica leaves the shared disk and CPUs to"
               + " the others.");
     }
-    return notes;
+    return List.copyOf(notes);
   }
 
   private static String kind(Tradeoff row) {

@@ -42,7 +42,8 @@ public record LoadTable(List<Observation> trials) {
       List<Observation> observations,
       Optional<String> comparison,
       Optional<String> machine) {
-    String place = run.profile().path(BackgroundPlace.PLACE).asText(BackgroundPlace.ALONE.label());
+    String place =
+        run.profile().path(BackgroundPlace.PLACE).asString(BackgroundPlace.ALONE.label());
     List<Observation> trials =
         observations.stream()
             .filter(it -> rate(it) > 0 && BackgroundPlace.of(it.point()).label().equals(place))

@@ -1,6 +1,5 @@
 package org.ackmark.results.tradeoff;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +8,7 @@ import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.text.Phrases;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Names the rows of an open-loop load like those of a closed loop: by log, quorum, and the settings
@@ -42,7 +42,7 @@ public record LoadNames(JsonNode profile, List<Point> points) {
     String label = point.variant();
     return Phrases.joined(
         " ",
-        profile.path(VARIED).path(label).path("variant").asText(label)
+        profile.path(VARIED).path(label).path("variant").asString(label)
             + new RowNames(points).of(point).substring(label.length()),
         point.shards() == 1 ? "" : "on " + point.shards() + " shards");
   }
@@ -51,7 +51,7 @@ public record LoadNames(JsonNode profile, List<Point> points) {
   public Map<String, String> settings(Point point) {
     Map<String, String> values = new LinkedHashMap<>();
     for (var it : profile.path(VARIED).path(point.variant()).path("settings").properties()) {
-      String spaced = it.getValue().asText().replaceFirst("(?<=\\d)(?=\\p{L})", " ");
+      String spaced = it.getValue().asString("").replaceFirst("(?<=\\d)(?=\\p{L})", " ");
       values.put(it.getKey(), spaced.replaceFirst("^0 .*", "0").replace(" us", " µs"));
     }
     if (points.stream().anyMatch(it -> it.recordBytes() != point.recordBytes())) {

@@ -1,6 +1,5 @@
 package org.ackmark.results.answer;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import org.ackmark.results.Point;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.tradeoff.LoadNames;
 import org.ackmark.results.tradeoff.RoundRates;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A made-up open-loop load, at given rates or else on a ladder from 1,000/s. */
 public final class LoadRun {

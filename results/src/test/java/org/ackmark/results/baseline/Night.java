@@ -1,7 +1,5 @@
 package org.ackmark.results.baseline;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +24,8 @@ import org.ackmark.results.files.ObservationLog;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.Redactor;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Makes up the runs of a nightly job, which all have the id {@code out}. */
 final class Night {

@@ -3,16 +3,12 @@ package org.ackmark.results.compare;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Error;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.results.compare.Runs.Change;
 import org.ackmark.results.files.StoredRun;
@@ -21,6 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class CompareSchemaTest {
   private static final JsonMapper JSON = new JsonMapper();
@@ -46,7 +45,7 @@ class CompareSchemaTest {
   @ParameterizedTest
   @MethodSource("comparisons")
   void shouldDescribeWhatIsWritten(Comparison comparison) throws IOException {
-    assertEquals(Set.of(), faults(tree(comparison)));
+    assertEquals(List.of(), faults(tree(comparison)));
   }
 
   @ParameterizedTest
@@ -68,10 +67,10 @@ class CompareSchemaTest {
     return JSON.readTree(JsonText.pretty(List.of(comparison)));
   }
 
-  private static Set<ValidationMessage> faults(JsonNode tree) throws IOException {
-    JsonSchemaFactory factory = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
+  private static List<Error> faults(JsonNode tree) throws IOException {
+    SchemaRegistry registry = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
     try (var in = Comparison.class.getResourceAsStream("compare.schema.json")) {
-      JsonSchema schema = factory.getSchema(JSON.readTree(in));
+      Schema schema = registry.getSchema(JSON.readTree(in));
       return schema.validate(tree);
     }
   }

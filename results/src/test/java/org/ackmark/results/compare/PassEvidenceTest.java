@@ -2,8 +2,6 @@ package org.ackmark.results.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -17,6 +15,8 @@ import org.ackmark.results.Samples;
 import org.ackmark.results.compare.Runs.Change;
 import org.ackmark.results.files.StoredRun;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Checks comparisons whose figures are the same, but say nothing about the candidate. */
 class PassEvidenceTest {

@@ -3,7 +3,6 @@ package org.ackmark.results.compare;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Wrong verdicts of a run that looks at its results after each block. */
 class RepeatedLooksTest {
@@ -184,7 +184,7 @@ class RepeatedLooksTest {
 
   private static Comparison compared(
       StoredRun run, Predicate<Observation> measured, GateQuestion question) {
-    ObjectNode profile = run.run().profile().deepCopy();
+    ObjectNode profile = (ObjectNode) run.run().profile().deepCopy();
     question.putInto(profile);
     StoredRun part =
         new StoredRun(

@@ -1,7 +1,5 @@
 package org.ackmark.results.compare;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +14,8 @@ import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
 import org.ackmark.results.files.StoredRun;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Runs with noise of a known size, which drifts from block to block for all arms alike. */
 public final class Runs {

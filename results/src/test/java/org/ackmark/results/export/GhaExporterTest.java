@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +13,8 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.PointName;
 import org.ackmark.results.Samples;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class GhaExporterTest {
   private static final JsonMapper JSON = new JsonMapper();
@@ -35,19 +35,19 @@ class GhaExporterTest {
     JsonNode bigger = exported(ExportSamples.run(12), 0);
     JsonNode smaller = exported(ExportSamples.run(12), 1);
     assertEquals(4, bigger.size());
-    bigger.forEach(entry -> assertEquals("commits/s", entry.get("unit").textValue()));
+    bigger.forEach(entry -> assertEquals("commits/s", entry.get("unit").stringValue()));
     assertEquals(2 * 4 + 1, smaller.size());
-    smaller.forEach(entry -> assertEquals("ns", entry.get("unit").textValue()));
+    smaller.forEach(entry -> assertEquals("ns", entry.get("unit").stringValue()));
     assertEquals(
         PointName.of(ExportSamples.RECOVERY) + "/recoveryNs",
-        smaller.get(8).get("name").textValue());
+        smaller.get(8).get("name").stringValue());
   }
 
   @Test
   void shouldShowTheIntervalAndTheGuarantee() throws IOException {
     JsonNode group = exported(ExportSamples.run(12), 0).get(0);
     assertEquals(40_550.0, group.get("value").doubleValue());
-    assertEquals("40200 to 40900", group.get("range").textValue());
+    assertEquals("40200 to 40900", group.get("range").stringValue());
     assertEquals(
         """
         An acknowledged write survives a power loss, if the device honours flushes.
@@ -56,7 +56,7 @@ class GhaExporterTest {
         machine %s\
         """
             .formatted(Samples.environment().fingerprint()),
-        group.get("extra").textValue());
+        group.get("extra").stringValue());
   }
 
   @Test
@@ -92,11 +92,11 @@ class GhaExporterTest {
     assertTrue(tree.isArray() && !tree.isEmpty());
     Set<String> names = new HashSet<>();
     for (JsonNode entry : tree) {
-      assertTrue(entry.get("name").isTextual() && entry.get("unit").isTextual());
+      assertTrue(entry.get("name").isString() && entry.get("unit").isString());
       assertTrue(entry.get("value").isNumber() && entry.get("value").doubleValue() > 0);
-      assertTrue(entry.path("range").isTextual() && entry.path("extra").isTextual());
+      assertTrue(entry.path("range").isString() && entry.path("extra").isString());
       assertEquals(5, entry.size());
-      assertTrue(names.add(entry.get("name").textValue()), entry.get("name").textValue());
+      assertTrue(names.add(entry.get("name").stringValue()), entry.get("name").stringValue());
     }
   }
 }

@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -18,6 +15,9 @@ import java.util.Map;
 import java.util.Set;
 import org.ackmark.results.jmh.JmhResults;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 
 /** Compares the export with JMH 1.37's own output and with what its readers rely on. */
 class JmhExporterTest {
@@ -62,7 +62,7 @@ class JmhExporterTest {
   void shouldWriteNoNaNFromThreeBlocksOn() throws IOException {
     assertFalse(exported(3).toString().contains("NaN"));
     JsonNode two = exported(2).get(0).get("primaryMetric");
-    assertEquals("NaN", two.get("scoreError").textValue());
+    assertEquals("NaN", two.get("scoreError").stringValue());
     assertTrue(two.get("score").isNumber());
   }
 
@@ -70,13 +70,14 @@ class JmhExporterTest {
   @Test
   void shouldUseTheTwoUnitsThatEveryReaderKnows() throws IOException {
     for (JsonNode result : exported(3)) {
-      boolean once = result.get("benchmark").textValue().equals("org.ackmark.Recovery.recovery");
-      assertEquals(once ? "ss" : "thrpt", result.get("mode").textValue());
-      assertEquals(once ? "us/op" : "ops/s", result.at("/primaryMetric/scoreUnit").textValue());
+      boolean once = result.get("benchmark").stringValue().equals("org.ackmark.Recovery.recovery");
+      assertEquals(once ? "ss" : "thrpt", result.get("mode").stringValue());
+      assertEquals(once ? "us/op" : "ops/s", result.at("/primaryMetric/scoreUnit").stringValue());
     }
     JsonNode recovery = exported(3).get(4);
     assertEquals(2_000_000.001, recovery.at("/primaryMetric/score").doubleValue(), 1e-6);
-    assertEquals("bytes/s", recovery.at("/secondaryMetrics/bytesPerSecond/scoreUnit").textValue());
+    assertEquals(
+        "bytes/s", recovery.at("/secondaryMetrics/bytesPerSecond/scoreUnit").stringValue());
   }
 
   /** Viewers know a result by its name and its parameters, which must be texts. */
@@ -85,12 +86,12 @@ class JmhExporterTest {
     Set<String> keys = new HashSet<>();
     ArrayNode exported = exported(3);
     for (JsonNode result : exported) {
-      result.get("params").forEach(value -> assertTrue(value.isTextual(), value.toString()));
-      keys.add(result.get("benchmark").textValue() + result.get("params"));
+      result.get("params").forEach(value -> assertTrue(value.isString(), value.toString()));
+      keys.add(result.get("benchmark").stringValue() + result.get("params"));
     }
     assertEquals(exported.size(), keys.size());
-    assertEquals("POWER_LOSS", exported.at("/0/params/guarantee").textValue());
-    assertEquals("268435456", exported.at("/4/params/logBytes").textValue());
+    assertEquals("POWER_LOSS", exported.at("/0/params/guarantee").stringValue());
+    assertEquals("268435456", exported.at("/4/params/logBytes").stringValue());
   }
 
   /**
@@ -100,7 +101,7 @@ class JmhExporterTest {
   void shouldGiveEachBenchmarkItsOwnClassName() throws IOException {
     Map<String, Set<String>> methods = new HashMap<>();
     for (JsonNode result : exported(3)) {
-      String name = result.get("benchmark").textValue();
+      String name = result.get("benchmark").stringValue();
       int point = name.lastIndexOf('.');
       methods
           .computeIfAbsent(name.substring(0, point), _ -> new HashSet<>())
@@ -114,7 +115,7 @@ class JmhExporterTest {
   @Test
   void shouldCountCallbacksAsOneThread() throws IOException {
     assertEquals(1, exported(3).get(0).get("threads").intValue());
-    assertEquals("64", exported(3).at("/0/params/writers").textValue());
+    assertEquals("64", exported(3).at("/0/params/writers").stringValue());
   }
 
   @Test
@@ -123,8 +124,8 @@ class JmhExporterTest {
     assertTrue(group.has("secondaryMetrics"));
     assertTrue(group.get("secondaryMetrics").has("p99Ns"));
     assertFalse(group.get("secondaryMetrics").has("efficiency"));
-    assertEquals("ns", group.at("/secondaryMetrics/p99Ns/scoreUnit").textValue());
-    assertEquals("syncs/op", group.at("/secondaryMetrics/syncsPerCommit/scoreUnit").textValue());
+    assertEquals("ns", group.at("/secondaryMetrics/p99Ns/scoreUnit").stringValue());
+    assertEquals("syncs/op", group.at("/secondaryMetrics/syncsPerCommit/scoreUnit").stringValue());
   }
 
   @Test
@@ -167,7 +168,7 @@ class JmhExporterTest {
 
   private static List<String> fields(JsonNode node) {
     List<String> names = new ArrayList<>();
-    node.fieldNames().forEachRemaining(names::add);
+    node.propertyNames().forEach(names::add);
     return names;
   }
 }

@@ -1,7 +1,5 @@
 package org.ackmark.results.history;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +16,8 @@ import org.ackmark.results.environment.Environment;
 import org.ackmark.results.files.ObservationLog;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes nightly runs of three blocks each into a folder, as the program does. */
 public final class RunsOnDisk {

@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,6 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The resources are what JMH 1.37 wrote, unchanged. */
 class JmhResultsTest {
@@ -38,8 +38,8 @@ class JmhResultsTest {
   @Test
   void shouldKeepResultsThatDifferInAParameterApart() {
     ArrayNode merged = JmhResults.merged(List.of(resource("two-forks.json")));
-    assertEquals("sync", merged.at("/0/params/variant").textValue());
-    assertEquals("group", merged.at("/1/params/variant").textValue());
+    assertEquals("sync", merged.at("/0/params/variant").stringValue());
+    assertEquals("group", merged.at("/1/params/variant").stringValue());
     assertEquals(2, merged.size());
   }
 
@@ -49,8 +49,8 @@ class JmhResultsTest {
         JmhResults.merged(List.of(resource("one-iteration.json"), resource("one-iteration.json")));
     assertEquals(1, merged.size());
     assertEquals(2, merged.at("/0/forks").intValue());
-    assertEquals("NaN", merged.at("/0/primaryMetric/scoreError").textValue());
-    assertEquals("NaN", merged.at("/0/primaryMetric/scoreConfidence/1").textValue());
+    assertEquals("NaN", merged.at("/0/primaryMetric/scoreError").stringValue());
+    assertEquals("NaN", merged.at("/0/primaryMetric/scoreConfidence/1").stringValue());
     assertEquals(2, merged.at("/0/primaryMetric/rawData").size());
   }
 

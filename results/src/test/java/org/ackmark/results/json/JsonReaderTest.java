@@ -82,7 +82,7 @@ class JsonReaderTest {
         Arguments.of(
             "\"writers\":64",
             "\"writers\":64,\"writers\":1",
-            "not JSON: Duplicate field 'writers'"),
+            "not JSON: Duplicate Object property \"writers\""),
         Arguments.of("\"variant\":\"group\",", "", "variant is missing"),
         Arguments.of("\"variant\":\"group\"", "\"variant\":5", "variant: expected text"),
         Arguments.of(

@@ -3,7 +3,6 @@ package org.ackmark.results.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.List;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Guarantee;
@@ -11,6 +10,7 @@ import org.ackmark.results.Latency;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Samples;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Pins the file format that other programs read. */
 class JsonTextTest {

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 class RedactorTest {
   private static final Redactor REDACTOR =
@@ -75,7 +75,7 @@ class RedactorTest {
   void shouldHideTheTemporaryFolderAmongTheArgumentsOfAJvm() {
     JsonNode arguments = JsonNodeFactory.instance.arrayNode().add("-Djava.io.tmpdir=/a customer");
     assertEquals(
-        "-Djava.io.tmpdir=<tmp>", Redactor.patternsOnly().redact(arguments).get(0).asText());
+        "-Djava.io.tmpdir=<tmp>", Redactor.patternsOnly().redact(arguments).get(0).asString());
   }
 
   @Test

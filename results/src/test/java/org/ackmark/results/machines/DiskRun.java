@@ -1,7 +1,5 @@
 package org.ackmark.results.machines;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +24,8 @@ import org.ackmark.results.crash.CrashSamples;
 import org.ackmark.results.files.ObservationLog;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes the run of one disk; each test sets only the values that it needs. */
 public final class DiskRun {

@@ -3,8 +3,6 @@ package org.ackmark.results.report;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +17,8 @@ import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.summary.Summary;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 class AnswerSectionTest {
   private static final Observation GROUP = Samples.ok(Samples.group(), 0, 41_000, 400_000);

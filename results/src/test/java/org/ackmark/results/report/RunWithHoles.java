@@ -1,7 +1,5 @@
 package org.ackmark.results.report;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,6 +30,8 @@ import org.ackmark.results.report.view.LatencySeries;
 import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.summary.Summary;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A run in memory that lacks whatever a real one can lack. For one thread. */
 public final class RunWithHoles {

@@ -1,7 +1,5 @@
 package org.ackmark.results.report;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +31,8 @@ import org.ackmark.results.json.Redactor;
 import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes realistic runs with values from a seeded generator. */
 public final class SampleRun {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 class ChangePointsTest {
   /** The expected values come from Apache Otava, by src/test/golden/change_points.py. */
@@ -33,7 +33,7 @@ class ChangePointsTest {
               found.get("maxPValue").doubleValue(),
               found.get("minMagnitude").doubleValue());
 
-      String name = found.get("name").asText();
+      String name = found.get("name").asString();
       assertEquals(indexes(found.get("expected")), indexes(points), name);
       for (int i = 0; i < points.size(); i++) {
         assertSame(found.get("expected").get(i), points.get(i));

@@ -3,13 +3,13 @@ package org.ackmark.results.stats;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** One case of golden.json, which src/test/golden/stats.py writes with SciPy and NumPy. */
 record Golden(JsonNode fields) {
@@ -51,7 +51,7 @@ record Golden(JsonNode fields) {
 
   /** JSON has no infinity, so it is stored as text. */
   static double number(JsonNode node) {
-    return node.isTextual() ? Double.parseDouble(node.textValue()) : node.doubleValue();
+    return node.isString() ? Double.parseDouble(node.stringValue()) : node.doubleValue();
   }
 
   void assertExpected(double actual) {
@@ -79,6 +79,6 @@ record Golden(JsonNode fields) {
 
   @Override
   public String toString() {
-    return fields.path("name").asText();
+    return fields.path("name").asString();
   }
 }

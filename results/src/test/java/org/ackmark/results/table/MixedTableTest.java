@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,6 +32,8 @@ import org.ackmark.results.tradeoff.StoreRun;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class MixedTableTest {
   @Test
@@ -75,8 +75,8 @@ class MixedTableTest {
   void shouldHoldTheSameInJson() throws IOException {
     StoreRun run = StoreRun.ofTwelveRows(1);
     JsonNode table = new JsonMapper().readTree(JsonText.pretty(run.tradeoffs().getFirst()));
-    assertEquals("sync alone", table.path("reference").asText());
-    assertEquals("async alone", table.at("/rows/2/name").asText());
+    assertEquals("sync alone", table.path("reference").asString());
+    assertEquals("async alone", table.at("/rows/2/name").asString());
     assertEquals(4096, table.at("/rows/2/powerLoss/maxCommits").asInt());
     assertEquals(150_000, table.at("/rows/2/loneP50Ns").asInt());
     assertEquals(33, table.at("/rows/2/ratio/low").asDouble(), 6);

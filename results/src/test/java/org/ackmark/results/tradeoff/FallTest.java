@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A rate that does not last is marked, and the advice goes by the lower one. */
 class FallTest {
@@ -49,7 +49,7 @@ class FallTest {
 
   private RunSections sections() {
     Run ended = Samples.run().ended(RunStatus.COMPLETE, null, Samples.START);
-    ObjectNode profile = ended.profile().deepCopy();
+    ObjectNode profile = (ObjectNode) ended.profile().deepCopy();
     profile.withObject("observation").put("sustainNs", 1);
     LossEvidence evidence =
         new LossEvidence(

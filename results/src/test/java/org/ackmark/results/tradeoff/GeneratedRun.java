@@ -1,7 +1,5 @@
 package org.ackmark.results.tradeoff;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +20,8 @@ import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.files.ObservationLog;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A random sweep with drops, failed cells and a third-party log, to be stored in any order. */
 final class GeneratedRun {

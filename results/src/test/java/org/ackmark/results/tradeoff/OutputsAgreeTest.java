@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +44,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class OutputsAgreeTest {
   private static final TableStyle WIDE = TableStyle.plain().withWidth(200);
@@ -105,7 +105,7 @@ class OutputsAgreeTest {
       assertEquals(
           List.of(rate),
           gha.valueStream()
-              .filter(it -> it.path("name").asText().equals(column))
+              .filter(it -> it.path("name").asString().equals(column))
               .map(it -> it.path("value").asDouble())
               .toList());
       assertEquals(rate, Double.parseDouble(otava.get(1).get(otava.getFirst().indexOf(column))));

@@ -1,6 +1,5 @@
 package org.ackmark.wal.sim;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -59,6 +58,6 @@ record CrashSampler(
     for (int i = 0; i < changes.size(); i++) {
       certain = certain(changes.get(i)) ? i + 1 : certain;
     }
-    return new ArrayList<>(changes.subList(0, survivors(certain, changes)));
+    return List.copyOf(changes.subList(0, survivors(certain, changes)));
   }
 }

@@ -1,8 +1,5 @@
 package org.ackmark.bench.crash.lab;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +9,11 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 import org.ackmark.bench.process.DirectoryTrees;
+import org.ackmark.results.json.PlainJson;
 import org.ackmark.wal.sim.SimDisk;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A log's files after a crash, saved with the settings needed to rerun recovery. Stored as a
@@ -22,7 +23,7 @@ import org.ackmark.wal.sim.SimDisk;
  */
 public record SavedState(TestedLog subject, RecordScript script, long neededLsn, String found) {
   private static final JsonMapper JSON =
-      JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+      PlainJson.MAPPER.rebuild().enable(SerializationFeature.INDENT_OUTPUT).build();
   private static final String DESCRIPTION = "state.json";
   private static final String FILES = "files";
 

@@ -1,7 +1,5 @@
 package org.ackmark.bench.crash.power;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -28,6 +26,7 @@ import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.PagedImage;
 import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.json.PlainJson;
 import org.apache.commons.io.function.IOConsumer;
 
 /**
@@ -38,7 +37,6 @@ import org.apache.commons.io.function.IOConsumer;
  */
 public record Reproducer(Note note, BlockTrace trace) {
   private static final long MAGIC = 0x41434b_504f574552L; // "ACKPOWER", shortened
-  private static final JsonMapper JSON = new JsonMapper();
   private static final int BUFFER_BYTES = 64 << 10;
 
   /** The state of a log beyond this size is mostly random records, which no effort compresses. */
@@ -92,7 +90,7 @@ public record Reproducer(Note note, BlockTrace trace) {
     try (DataOutputStream out =
         new DataOutputStream(new BufferedOutputStream(compressing(file), BUFFER_BYTES))) {
       out.writeLong(MAGIC);
-      byte[] text = JSON.writeValueAsBytes(note);
+      byte[] text = PlainJson.MAPPER.writeValueAsBytes(note);
       out.writeInt(text.length);
       out.write(text);
       writeImage(trace.base(), out);
@@ -291,12 +289,9 @@ public record Reproducer(Note note, BlockTrace trace) {
       if (in.readLong() != MAGIC) {
         throw new IOException("unrecognised file format");
       }
-      Note note = JSON.readValue(in.readNBytes(in.readInt()), Note.class);
+      Note note = PlainJson.read(in.readNBytes(in.readInt()), Note.class);
       PagedImage base = readImage(in);
       return new Reproducer(note, new BlockTrace(base, readEvents(in)));
-    } catch (JacksonException e) {
-      throw new IOException(
-          file + " is not a valid crash state file: " + e.getOriginalMessage(), e);
     } catch (IOException e) {
       throw new IOException(file + " is not a valid crash state file: " + e.getMessage(), e);
     }

@@ -57,7 +57,7 @@ public final class LabRequirements {
         lacking.add(type.program() + " (package " + type.tools() + ")");
       }
     }
-    return lacking;
+    return List.copyOf(lacking);
   }
 
   static Optional<String> sentence(List<String> lacking) {

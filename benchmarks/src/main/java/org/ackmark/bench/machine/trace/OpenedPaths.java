@@ -100,7 +100,7 @@ final class OpenedPaths {
       }
       events.add(event);
     }
-    return events;
+    return List.copyOf(events);
   }
 
   private void note(TraceEvent event) {

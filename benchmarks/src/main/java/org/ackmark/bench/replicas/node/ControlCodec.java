@@ -1,16 +1,16 @@
 package org.ackmark.bench.replicas.node;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.jsontype.NamedType;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.ackmark.quorum.net.BadMessageException;
 import org.ackmark.quorum.net.Codec;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
+import org.ackmark.results.json.PlainJson;
 import org.apache.commons.lang3.StringUtils;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.jsontype.NamedType;
 
 /**
  * Encodes the control messages between the benchmark process and the replica nodes. Most message
@@ -22,12 +22,15 @@ final class ControlCodec implements Codec {
   private static final int TEXT = 0;
   private static final int PROBE = 1;
   private static final int PROBE_SYNCED = 2;
-  private static final JsonMapper JSON = new JsonMapper();
+  private static final JsonMapper JSON = mapper();
 
-  static { // a message's kind is the name of its record, so renaming one changes the protocol
+  /** A message's kind is the name of its record, so renaming one changes the protocol. */
+  private static JsonMapper mapper() {
+    JsonMapper.Builder builder = PlainJson.MAPPER.rebuild();
     for (Class<?> kind : ControlMessage.class.getPermittedSubclasses()) {
-      JSON.registerSubtypes(new NamedType(kind, StringUtils.uncapitalize(kind.getSimpleName())));
+      builder.registerSubtypes(new NamedType(kind, StringUtils.uncapitalize(kind.getSimpleName())));
     }
+    return builder.build();
   }
 
   @Override
@@ -54,7 +57,7 @@ final class ControlCodec implements Codec {
   static String json(Message message) {
     try {
       return JSON.writerFor(ControlMessage.class).writeValueAsString(message);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException("message=" + message, e);
     }
   }
@@ -73,7 +76,7 @@ final class ControlCodec implements Codec {
   private static ControlMessage parsed(String json) throws BadMessageException {
     try {
       return JSON.readValue(json, ControlMessage.class);
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw new BadMessageException(
           "could not parse a control message; the peer may run another version");
     }

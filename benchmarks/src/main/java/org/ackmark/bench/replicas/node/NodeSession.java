@@ -1,6 +1,5 @@
 package org.ackmark.bench.replicas.node;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -23,6 +22,7 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
 import org.ackmark.quorum.net.Timer;
 import org.ackmark.results.Reason;
+import org.ackmark.results.json.PlainJson;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.io.Disk;
@@ -45,8 +45,6 @@ final class NodeSession implements Service, AutoCloseable {
 
   /** A longer delay would make the replica count as lost. */
   private static final long MAX_DELAY_NS = TimeUnit.SECONDS.toNanos(10);
-
-  private static final JsonMapper JSON = new JsonMapper();
 
   private final NodeId node;
   private final Path folder;
@@ -153,7 +151,7 @@ final class NodeSession implements Service, AutoCloseable {
     timed = new TimedDisk(disk);
     part = asked.open(node, folder, timed);
     failure = null;
-    Files.write(folder.resolve(PART), JSON.writeValueAsBytes(asked));
+    Files.write(folder.resolve(PART), PlainJson.MAPPER.writeValueAsBytes(asked));
     return new ControlMessage.Done();
   }
 
@@ -175,7 +173,7 @@ final class NodeSession implements Service, AutoCloseable {
     Path file = folder.resolve(PART);
     if (Files.exists(file)) {
       try {
-        open(JSON.readValue(Files.readAllBytes(file), ReplicaConfig.class));
+        open(PlainJson.read(Files.readAllBytes(file), ReplicaConfig.class));
       } catch (IOException e) {
         // the next request for counters reports the failure
         failure = "could not reopen the replica's files after a restart: " + e.getMessage();

@@ -2,8 +2,6 @@ package org.ackmark.bench.crash.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +9,8 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.json.Redactor;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 class ReplayCommandTest {
   private final ReplayCommand commands =
@@ -65,6 +65,6 @@ class ReplayCommandTest {
   private static String stored(Path out) {
     JsonNode failure =
         JsonNodeFactory.instance.objectNode().put("replay", ReplayCommand.of(out.resolve("1.gz")));
-    return Redactor.standard().hiding(out, "out").redact(failure).get("replay").asText();
+    return Redactor.standard().hiding(out, "out").redact(failure).get("replay").asString();
   }
 }

@@ -32,7 +32,7 @@ final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
   /** The lines of one run. */
   record Curves(List<LoadCurve> all, LoadNames names, String sentence) {
     StoredObjective objective() {
-      return StoredObjective.parse(names.profile().path("slo").asText());
+      return StoredObjective.parse(names.profile().path("slo").asString(""));
     }
 
     List<String> statistics() {
