@@ -19,12 +19,12 @@
     <ackmark.integration-tests>any() | none()</ackmark.integration-tests>
 
     <aeron.version>1.51.0</aeron.version>
-    <artemis.version>2.57.0</artemis.version>
+    <artemis.version>2.58.0</artemis.version>
     <bookkeeper.version>4.18.2</bookkeeper.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
-    <h2.version>2.5.252</h2.version>
+    <h2.version>2.6.260</h2.version>
     <lmdbjava.version>0.9.3</lmdbjava.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
   </properties>
 
   <dependencies>
@@ -113,9 +113,9 @@
       <version>2.4.1</version>
     </dependency>
     <dependency>
-      <groupId>org.apache.activemq</groupId>
-      <artifactId>activemq-artemis-native</artifactId>
-      <version>2.0.0</version>
+      <groupId>org.apache.artemis</groupId>
+      <artifactId>artemis-native</artifactId>
+      <version>3.0.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.artemis</groupId>

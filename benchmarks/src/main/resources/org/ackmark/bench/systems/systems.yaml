@@ -1953,7 +1953,7 @@ systems:
     source: ratis-docs configurations.md; SegmentedRaftLogWorker.java
 
 - name: H2
-  version: 2.4.240; the loss of synced commits was seen with 2.5.252
+  version: 2.4.240; the loss of synced commits was seen with 2.5.252, but not with 2.6.260
   source: h2database/h2database version-2.4.240
   configure:
     in: SQL, with admin rights; WRITE_DELAY also in the database URL
@@ -1987,13 +1987,13 @@ systems:
       power: commits of a file older than 45 s}
     nearest: sync-full
     note: 'Meant to be durable. But once space in the file is reused, a copy of the file taken right after the sync may
-      lack the commit: 87 of 150 did with 2.5.252, and none in a new file.'
+      lack the commit: 87 of 150 did with 2.5.252. None did in a new file, or with 2.6.260.'
     source: org/h2/res/help.csv; mvstore/db/Store.java;
       results/recorded/database-failures/H2Sql.java
     evidence: tried
   traps:
   - text: 'MVStore 2.5.252 misses commits after sync() or CHECKPOINT SYNC once it reuses space, which begins after 45 s.
-      A kill is enough. Most crash tests use newer files, and so show no loss.'
+      A kill is enough. Most crash tests use newer files, and so miss it. The same tests lost nothing with 2.6.260.'
     source: results/DATABASES.md
     evidence: tried
   - text: RETENTION_TIME (45 s) assumes that the kernel and the disk have written old data by then; the manual warns

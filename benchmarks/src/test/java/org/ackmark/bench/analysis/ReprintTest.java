@@ -101,12 +101,30 @@ class ReprintTest {
   }
 
   @Test
-  void shouldNotClearASystemThatIsKnownToLoseCommits() {
-    String h2 = printed("systems", "h2", "--out", BUNDLED);
+  void shouldNotClearASystemThatIsKnownToLoseCommits() throws IOException {
+    String older = withH2("2.5.252");
+    String h2 = printed("systems", "h2", "--out", older);
     assertTrue(h2.contains("flawed") && h2.contains("45 s"), h2);
-    assertTrue(printed("systems", "h2", "--out", BUNDLED, "--json").contains("45 s"));
-    assertTrue(printed("export", BUNDLED, "--format", "csv").contains("45 s"));
-    assertFalse(printed("systems", "sqlite", "--out", BUNDLED).contains("!"));
+    assertTrue(printed("systems", "h2", "--out", older, "--json").contains("45 s"));
+    assertTrue(printed("export", older, "--format", "csv").contains("45 s"));
+    assertFalse(printed("systems", "sqlite", "--out", older).contains("!"));
+  }
+
+  @Test
+  void shouldNotBlameAReleaseForTheLossOfAnEarlierOne() throws IOException {
+    assertFalse(printed("systems", "h2", "--out", withH2("2.6.260")).contains("flawed"));
+    assertTrue(printed("systems", "h2", "--out", withH2("unknown")).contains("flawed"));
+  }
+
+  /** Returns a copy of the bundled results in which H2 has that version. */
+  private String withH2(String version) throws IOException {
+    Path copy = Files.createDirectory(folder.resolve(version));
+    for (Path file : RunDirectory.entries(Path.of(BUNDLED), Files::isRegularFile)) {
+      Files.writeString(
+          copy.resolve(file.getFileName()),
+          Files.readString(file).replaceAll("MVStore [0-9.]+", "MVStore " + version));
+    }
+    return copy.toString();
   }
 
   private Path startedIn(String year, String name) throws IOException {

@@ -3,6 +3,7 @@ package org.ackmark.results.systems;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.crash.CrashClass;
@@ -20,6 +21,10 @@ public record MeasuredSetting(
     List<SettingCost> costs,
     List<SettingLoss> losses,
     List<SettingLoss> faults) {
+  /** The programs that show the known loss of H2 show none with 2.6.260. */
+  private static final Pattern H2_SINCE_2_6 =
+      Pattern.compile("MVStore (2\\.([6-9]|\\d\\d)|[3-9])\\..*");
+
   public MeasuredSetting {
     costs = List.copyOf(costs);
     losses = List.copyOf(losses);
@@ -80,7 +85,11 @@ public record MeasuredSetting(
    */
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   public String knownLoss() {
+    Stream<String> versions =
+        Stream.concat(
+            costs.stream().map(SettingCost::version), allLosses().map(SettingLoss::version));
     return system.equals("H2")
+            && !versions.map(String::valueOf).allMatch(H2_SINCE_2_6.asMatchPredicate())
         ? "H2 2.5.252 has a known loss: it loses synced commits once it reuses file space, after 45"
             + " s. Most tested files are newer; see ackmark explain h2."
         : null;
