@@ -1720,6 +1720,11 @@ systems:
     source: docs/user-manual/persistence.adoc
   - text: 'journal-buffer-size = 490KiB: size that ends the wait.'
     source: docs/user-manual/persistence.adoc
+  traps:
+  - text: In power cuts, the journal of 2.58.0 (ASYNCIO) lost acknowledged records in 2 of 24 runs. The cause is unknown,
+      and may be in Ackmark's test.
+    source: results/DATABASES.md
+    evidence: tried
 
 - name: Chronicle Queue
   aliases: [chronicle]

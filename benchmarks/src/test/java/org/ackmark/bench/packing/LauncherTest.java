@@ -39,6 +39,37 @@ class LauncherTest {
     return output.lines().toList();
   }
 
+  /** Turns the archive into a checkout whose Maven has that version, and builds nothing. */
+  private Process buildWithMaven(String version) throws IOException {
+    Files.deleteIfExists(folder.resolve("app/ackmark.jar"));
+    Files.createDirectories(folder.resolve("benchmarks"));
+    Files.writeString(folder.resolve("pom.xml"), "");
+    Files.writeString(folder.resolve("runtime/release"), "JAVA_VERSION=\"25\"\n");
+    Path bin = folder.resolve("runtime/bin");
+    for (String name : List.of("mvn", "javac")) {
+      Files.writeString(bin.resolve(name), "#!/bin/sh\necho 'Apache Maven " + version + "'\n");
+      assertTrue(bin.resolve(name).toFile().setExecutable(true));
+    }
+    ProcessBuilder launch = new ProcessBuilder("sh", "ackmark").directory(folder.toFile());
+    launch.environment().put("PATH", bin + ":" + System.getenv("PATH"));
+    launch.environment().put("ACKMARK_JAVA_HOME", bin.getParent().toString());
+    return launch.redirectErrorStream(true).start();
+  }
+
+  @Test
+  void shouldRefuseAnOldMavenButNotMistake310For31() throws Exception {
+    assertEquals(2, buildWithMaven("3.9.16").waitFor());
+    assertEquals(0, buildWithMaven("3.10.3").waitFor());
+  }
+
+  @Test
+  void shouldNotKeepTheLibrariesOfAnEarlierBuild() throws Exception {
+    Path lib = Files.createDirectories(folder.resolve("benchmarks/target/launcher/lib"));
+    Path stale = Files.createFile(lib.resolve("h2-1.0.jar"));
+    assertEquals(0, buildWithMaven("3.10.3").waitFor());
+    assertFalse(Files.exists(stale));
+  }
+
   @Test
   void shouldHeedTmpdirEvenIfItIsRelativeAndHasASpace() throws Exception {
     Path mine = Files.createDirectory(folder.resolve("my tmp")).toRealPath();

@@ -1,15 +1,20 @@
 package org.ackmark.bench.systems;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.json.JsonReader;
 import org.ackmark.results.systems.MeasuredSystems;
 import org.ackmark.results.systems.RunLoss;
 import org.ackmark.results.systems.SettingLoss;
@@ -42,13 +47,29 @@ class RecordedFactsTest {
   }
 
   @Test
+  void shouldFindARecordedLossOfWhichNoTrapTells() throws IOException {
+    SettingLoss loss =
+        new JsonReader(SchemaVersion.CURRENT)
+            .object(FAILURES.resolve("artemis-2.58.0-power-cuts.json"), SettingLoss.class);
+    Function<Systems, List<String>> found =
+        systems ->
+            systems.all().stream()
+                .filter(it -> it.name().equals(loss.system()))
+                .flatMap(it -> contradictions(it, loss))
+                .toList();
+    String untold = "ActiveMQ Artemis: no trap tells of a finding";
+    assertTrue(
+        found.apply(losingNothing(loss.system(), "journal-datasync: 'true'")).contains(untold));
+    assertFalse(found.apply(Systems.embedded()).contains(untold));
+  }
+
+  @Test
   void shouldFindAPromiseThatWasSeenToBreak() throws IOException {
     assertEquals(
         List.of(
             "H2: H2Restart.java loses commits",
             "H2: H2Reuse.java loses commits",
-            "H2: H2Sql.java loses commits",
-            "H2: no trap tells of a finding"),
+            "H2: H2Sql.java loses commits"),
         contradictions(losingNothing("H2", "WRITE_DELAY: '0'")).stream().sorted().toList());
     assertEquals(
         List.of("Redis: appendfsync = everysec lost more"),
