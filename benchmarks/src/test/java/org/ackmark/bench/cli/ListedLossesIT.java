@@ -33,7 +33,7 @@ class ListedLossesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"run, 11.8.1, true", "quorum run, 11.8.1, true", "run, 0.1, false"})
+  @CsvSource({"run, 11.14.0, true", "quorum run, 11.14.0, true", "run, 0.1, false"})
   void shouldNotHideTheRecordedLossesOfTheMeasuredRelease(
       String command, String version, boolean shown) throws IOException {
     try (DiskFolder folder = new DiskFolder()) {

@@ -87,7 +87,7 @@ public final class ThirdPartyComparison {
             .map(row -> row.point().variant())
             .collect(Collectors.toSet());
     List<Tradeoff> finalists =
-        new Finalists(run.profile().path("finalists").asInt(), others)
+        new Finalists(run.profile().path("finalists").asInt(0), others)
             .of(rows, Tradeoff::point, observations);
     List<Pair> pairs = new ArrayList<>();
     Comparator<Tradeoff> pace = Comparator.comparing(Tradeoff::perSecond);

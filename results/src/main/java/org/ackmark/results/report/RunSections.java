@@ -174,7 +174,7 @@ public record RunSections(
 
   /** Another section sums up a race, whose table has a row for each tuning under each load. */
   private boolean isRace() {
-    return (run.profile().path("finalists").asInt() > 0 && rivals().peak().isPresent())
+    return (run.profile().path("finalists").asInt(0) > 0 && rivals().peak().isPresent())
         || StoreRace.of(tradeoffs).tellsAll()
         || (!isOffered() && BackgroundComparison.tellAll(observations));
   }

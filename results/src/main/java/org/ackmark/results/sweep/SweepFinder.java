@@ -49,7 +49,7 @@ final class SweepFinder {
 
   Optional<Sweep> find() {
     if (!run.claimsFigures()
-        || run.profile().path("finalists").asInt() > 0
+        || run.profile().path("finalists").asInt(0) > 0
         || rows.stream().anyMatch(SweepFinder::hasOtherQuestion)) {
       return Optional.empty();
     }
