@@ -68,8 +68,9 @@ record KeyProtocol(Driver driver) implements Protocol {
   @Override
   public RunLength lengthBeforePowerCut() {
     int operations = driver.operations();
-    return new RunLength(
-        operations, WINDOWS * driver.promise().windowNs(), operations * MAX_OPERATION_NS);
+    // The short runs that look for one flaw need their operations, also from a slow driver.
+    long maxNs = Math.max(operations, Driver.OPERATIONS) * MAX_OPERATION_NS;
+    return new RunLength(operations, WINDOWS * driver.promise().windowNs(), maxNs);
   }
 
   @Override

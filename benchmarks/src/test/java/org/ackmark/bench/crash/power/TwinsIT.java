@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tells correct programs from their wrong twins, also if they depend on their surroundings. */
@@ -87,8 +88,9 @@ class TwinsIT extends SharedHarness {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void shouldFindAnAppendBehindAFileThatEndsWithinARecord(boolean repairs) throws Exception {
+  @CsvSource({"false, 0", "true, 0", "false, 0.05"})
+  void shouldFindAnAppendBehindAFileThatEndsWithinARecord(boolean repairs, String pauseS)
+      throws Exception {
     assumeTrue(harness.testedFs().type() == FileSystemType.EXT4, "SKIPPED: only ext4 tears so");
     String script =
         """
@@ -97,13 +99,13 @@ class TwinsIT extends SharedHarness {
         if [ $1 = run ]; then
           if %s; then truncate -s $(intact | wc -c) log; sync log; fi
           i=0; while i=$((i + 1)); do
-            echo "begin $i put k$$-$i v"; printf 'k%%s v %%0300d\\n' $$-$i 0 >>log; sync log; echo "ack $i"
+            echo "begin $i put k$$-$i v"; printf 'k%%s v %%0300d\\n' $$-$i 0 >>log; sync log; echo "ack $i"; sleep %s
           done
         elif [ $1 = check ]; then
           intact | awk '{ print "have", $1, $2 } END { print "end", NR }'
         fi
         """
-            .formatted(repairs);
+            .formatted(repairs, pauseS);
     Path file = Files.writeString(outside.resolve("lines.sh"), script);
     Driver driver =
         Driver.of("sh " + file, "", DriverGuarantee.POWER, Driver.UNLESS_HUNG).withOperations(10);
