@@ -226,6 +226,19 @@ class CauseAnalysisTest {
     assertTrue(proved(found).getFirst().contains("of `wal` was torn"), found::toString);
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', 1", "'io_setup, ', 0"})
+  void shouldNotTakeABackgroundWriteForProofIfTheOperationsOwnMayBeUnseen(String setup, int causes)
+      throws Exception {
+    Diagnosis found =
+        new Story(folder, EMPTY)
+            .does(setup + "begin 1, begin 2, write other 9, ack 1, cut, ack 2")
+            .explain("1", EMPTY);
+
+    assertEquals(causes, found.proved().size(), found::toString);
+    assertEquals(causes == 0, String.valueOf(found.unexplained()).contains("io_setup"));
+  }
+
   @Test
   void shouldProveNothingFromATraceWithGaps() throws Exception {
     Diagnosis found =
