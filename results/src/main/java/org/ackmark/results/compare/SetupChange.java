@@ -113,6 +113,6 @@ public record SetupChange(String fact, String before, String after) {
     if (value.isMissingNode()) {
       return "absent";
     }
-    return value.isValueNode() ? value.asString("") : value.path("label").asString("present");
+    return value.isValueNode() ? value.asString("null") : value.path("label").asString("present");
   }
 }

@@ -40,9 +40,9 @@ public final class JsonText {
   }
 
   private static String text(ObjectWriter writer, Object value, Redactor redactor) {
-    JsonNode tree = redactor.redact(Mapping.JSON.<JsonNode>valueToTree(value));
-    requireFinite("", tree);
     try {
+      JsonNode tree = redactor.redact(Mapping.JSON.<JsonNode>valueToTree(value));
+      requireFinite("", tree);
       return writer.writeValueAsString(tree) + "\n";
     } catch (JacksonException e) {
       throw new IllegalArgumentException("value cannot be written: " + e.getOriginalMessage(), e);
