@@ -1652,7 +1652,7 @@ systems:
 - name: ActiveMQ Artemis
   aliases: [artemis, activemq]
   note: This is Artemis. ActiveMQ Classic is another product, with other settings, and is not described here.
-  version: 2.44.0
+  version: 2.44.0; the loss in new files was seen with 2.57.0 and 2.58.0
   source: apache/activemq-artemis 2.44.0
   configure:
     in: broker.xml, element core
@@ -1666,9 +1666,9 @@ systems:
     policy: group
     sync: fdatasync
     timer: true
-    loses: {process: none, os: none, power: none}
-    variant: group
-    note: Records gather in a timed buffer; the sender waits for its sync.
+    loses: {process: none, os: records in a new journal file, power: records in a new journal file}
+    nearest: group
+    note: Records gather in a timed buffer; the sender waits for its sync. Meant to be durable, but see the caveat.
     source: docs/user-manual/persistence.adoc, send-guarantees.adoc
   - set: {journal-datasync: 'false'}
     when: for durable messages in a durable queue
@@ -1693,8 +1693,8 @@ systems:
     policy: group
     sync: msync
     timer: true
-    loses: {process: none, os: none, power: none}
-    variant: mmap-group
+    loses: {process: none, os: records in a new journal file, power: records in a new journal file}
+    nearest: mmap-group
     note: The default is ASYNCIO on Linux with libaio, else NIO.
     source: docs/user-manual/persistence.adoc
   - set: {ha-policy: 'replication, one backup'}
@@ -1703,9 +1703,9 @@ systems:
     policy: group
     sync: fdatasync
     timer: true
-    loses: {process: none, os: none, power: none}
+    loses: {process: none, os: records in a new journal file, power: records in a new journal file}
     copies: {n: 2, w: 2, level: received}
-    variant: group
+    nearest: group
     note: The backup appends without waiting for a sync.
     source: ReplicationEndpoint.java
     evidence: derived
@@ -1721,8 +1721,9 @@ systems:
   - text: 'journal-buffer-size = 490KiB: size that ends the wait.'
     source: docs/user-manual/persistence.adoc
   traps:
-  - text: In power cuts, the journal of 2.58.0 (ASYNCIO) lost acknowledged records in 2 of 24 runs. The cause is unknown,
-      and may be in Ackmark's test.
+  - text: The journal renames each new file without syncing its directory. If the machine crashes within seconds, the file
+      keeps its temporary name, and the next start deletes it with its synced records. This affects a journal that grows,
+      so set journal-min-files and journal-pool-files to hold the largest backlog. Only the journal was tested, not a broker.
     source: results/DATABASES.md
     evidence: tried
 
