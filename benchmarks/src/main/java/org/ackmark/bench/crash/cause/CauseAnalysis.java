@@ -92,7 +92,21 @@ public final class CauseAnalysis {
     }
     CallModel model = new CallModel(calls.list(), prepared.get());
 
-    return new CauseAnalysis(crash, verdict, model, operations, snapshots).diagnose(calls.gaps());
+    // With several operations in flight, only its time links a write to one of them. If theirs are
+    // unseen, a write of a background task would be blamed.
+    String gaps =
+        calls.gaps().isEmpty() && operations.overlap() ? unseenIo(model).orElse("") : calls.gaps();
+    return new CauseAnalysis(crash, verdict, model, operations, snapshots).diagnose(gaps);
+  }
+
+  /** Returns why the trace may lack writes and syncs; empty if the program set up no such I/O. */
+  private static Optional<String> unseenIo(CallModel model) {
+    return model.calls().stream()
+        .filter(call -> call.kind() == FileCall.Kind.ASYNC_SETUP)
+        .findFirst()
+        .map(call ->
+            "the program calls %s, and asynchronous writes and syncs cannot be traced"
+                .formatted(Sentences.quoted(call.name())));
   }
 
   /** Explains the failure of a Java log. */
@@ -146,9 +160,7 @@ public final class CauseAnalysis {
             .around(best(shown)),
         !gaps.isEmpty()
             ? gaps
-            : shown.isEmpty()
-                ? unexplained()
-                : proved.isEmpty() ? unseenIo().orElse(UNDECIDED) : null);
+            : shown.isEmpty() ? unexplained() : proved.isEmpty() ? UNDECIDED : null);
   }
 
   /** Returns the findings that a repair confirms, or that alone remain to explain the failure. */
@@ -245,9 +257,6 @@ public final class CauseAnalysis {
       return !operations.overlap()
           && (finding.mistake() != Mistake.HALF_DONE || !model.hasSeveralKindsOfFiles());
     }
-    if (operations.overlap() && unseenIo().isPresent()) {
-      return false; // the traced write may be a background task's, and the operation's own unseen
-    }
     // The lost write may be that of another operation, which rightly waited for its sync.
     long laterNs = operations.begunAfter(finding.call()).map(Ack::ackedNs).orElse(Change.NEVER);
     List<Change> during =
@@ -324,16 +333,6 @@ public final class CauseAnalysis {
         .all().stream().filter(finding -> !contrast.isHarmless(finding));
   }
 
-  /** Returns why the trace may lack writes and syncs; empty if the program set up no such I/O. */
-  private Optional<String> unseenIo() {
-    return model.calls().stream()
-        .filter(call -> call.kind() == FileCall.Kind.ASYNC_SETUP)
-        .findFirst()
-        .map(call ->
-            "the program calls %s, and asynchronous writes and syncs cannot be traced"
-                .formatted(Sentences.quoted(call.name())));
-  }
-
   private String unexplained() {
     for (FileCall call : model.calls()) {
       if (call.failed() && call.kind() == FileCall.Kind.WRITE) {
@@ -341,7 +340,7 @@ public final class CauseAnalysis {
             .formatted(Sentences.quoted(call.name()), Sentences.quoted(call.path()));
       }
       if (call.kind() == FileCall.Kind.ASYNC_SETUP) {
-        return unseenIo().orElseThrow();
+        return unseenIo(model).orElseThrow();
       }
       if (call.kind() == FileCall.Kind.MAP && contrast.matters(call.file())) {
         return "the program memory-maps %s, and memory-mapped writes cannot be traced"
