@@ -1669,7 +1669,8 @@ systems:
     loses: {process: none, os: records in a new journal file, power: records in a new journal file}
     nearest: group
     note: Records gather in a timed buffer; the sender waits for its sync. Meant to be durable, but see the caveat.
-    source: docs/user-manual/persistence.adoc, send-guarantees.adoc
+    source: docs/user-manual/persistence.adoc, send-guarantees.adoc; results/DATABASES.md
+    evidence: tried
   - set: {journal-datasync: 'false'}
     when: for durable messages in a durable queue
     policy: never
@@ -1696,7 +1697,8 @@ systems:
     loses: {process: none, os: records in a new journal file, power: records in a new journal file}
     nearest: mmap-group
     note: The default is ASYNCIO on Linux with libaio, else NIO.
-    source: docs/user-manual/persistence.adoc
+    source: docs/user-manual/persistence.adoc; JournalFilesRepository.java
+    evidence: derived
   - set: {ha-policy: 'replication, one backup'}
     also: [ha-policy=replication]
     when: for durable messages in a durable queue; two copies only while the backup is in sync
@@ -1722,8 +1724,8 @@ systems:
     source: docs/user-manual/persistence.adoc
   traps:
   - text: The journal renames each new file without syncing its directory. If the machine crashes within seconds, the file
-      keeps its temporary name, and the next start deletes it with its synced records. This affects a journal that grows,
-      so set journal-min-files and journal-pool-files to hold the largest backlog. Only the journal was tested, not a broker.
+      keeps its temporary name, and the next start deletes it with its synced records. This affects a journal that is
+      new or growing. A higher journal-min-files creates files before they are needed. Only the journal was tested, not a broker.
     source: results/DATABASES.md
     evidence: tried
 

@@ -93,20 +93,21 @@ public final class CauseAnalysis {
     CallModel model = new CallModel(calls.list(), prepared.get());
 
     // With several operations in flight, only its time links a write to one of them. If theirs are
-    // unseen, a write of a background task would be blamed.
+    // unseen, a write of a background task would be blamed. A ring of io_uring is no sign of that,
+    // because every Node.js process sets one up.
     String gaps =
-        calls.gaps().isEmpty() && operations.overlap() ? unseenIo(model).orElse("") : calls.gaps();
+        model.calls().stream()
+            .filter(call ->
+                call.name().equals("io_setup") && operations.overlap() && calls.gaps().isEmpty())
+            .findFirst()
+            .map(CauseAnalysis::untraced)
+            .orElse(calls.gaps());
     return new CauseAnalysis(crash, verdict, model, operations, snapshots).diagnose(gaps);
   }
 
-  /** Returns why the trace may lack writes and syncs; empty if the program set up no such I/O. */
-  private static Optional<String> unseenIo(CallModel model) {
-    return model.calls().stream()
-        .filter(call -> call.kind() == FileCall.Kind.ASYNC_SETUP)
-        .findFirst()
-        .map(call ->
-            "the program calls %s, and asynchronous writes and syncs cannot be traced"
-                .formatted(Sentences.quoted(call.name())));
+  private static String untraced(FileCall setup) {
+    return "the program calls %s, and asynchronous writes and syncs cannot be traced"
+        .formatted(Sentences.quoted(setup.name()));
   }
 
   /** Explains the failure of a Java log. */
@@ -340,7 +341,7 @@ public final class CauseAnalysis {
             .formatted(Sentences.quoted(call.name()), Sentences.quoted(call.path()));
       }
       if (call.kind() == FileCall.Kind.ASYNC_SETUP) {
-        return unseenIo(model).orElseThrow();
+        return untraced(call);
       }
       if (call.kind() == FileCall.Kind.MAP && contrast.matters(call.file())) {
         return "the program memory-maps %s, and memory-mapped writes cannot be traced"

@@ -227,7 +227,7 @@ class CauseAnalysisTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', 1", "'io_setup, ', 0"})
+  @CsvSource({"'', 1", "'io_setup, ', 0", "'io_uring_setup, ', 1"})
   void shouldNotTakeABackgroundWriteForProofIfTheOperationsOwnMayBeUnseen(String setup, int causes)
       throws Exception {
     Diagnosis found =

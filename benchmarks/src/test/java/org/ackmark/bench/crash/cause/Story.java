@@ -76,7 +76,8 @@ final class Story {
         case "unlink" -> call(Kind.UNLINK, "unlink", words[1], "", FileCall.UNKNOWN, 0);
         case "fsync" -> call(Kind.SYNC, "fsync", words[1], "", FileCall.UNKNOWN, 0);
         case "eio" -> call(Kind.SYNC, "fsync", words[1], "", FileCall.UNKNOWN, -5);
-        case "io_setup" -> call(Kind.ASYNC_SETUP, words[0], "", "", FileCall.UNKNOWN, 0);
+        case "io_setup", "io_uring_setup" ->
+            call(Kind.ASYNC_SETUP, words[0], "", "", FileCall.UNKNOWN, 0);
         case "sync_file_range" -> call(Kind.WRITE_BACK, words[0], words[1], "", 0, 0);
         default -> throw new IllegalArgumentException("step=" + step);
       }
