@@ -1,8 +1,6 @@
 package org.ackmark.bench.cli;
 
 import java.io.BufferedOutputStream;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -19,6 +17,7 @@ import org.ackmark.bench.crash.CrashCommand;
 import org.ackmark.bench.dump.DumpCommand;
 import org.ackmark.bench.floor.ProbeCommand;
 import org.ackmark.bench.load.LoadCommand;
+import org.ackmark.bench.machine.StandardOutput;
 import org.ackmark.bench.packing.PackageCommand;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.quorum.QuorumCommand;
@@ -40,6 +39,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 
 @Command(
     name = "ackmark",
@@ -96,8 +96,7 @@ public final class Ackmark extends CommandGroup implements RunCommand.LossList {
       JmhCommand.pass(Arrays.copyOfRange(args, 1, args.length));
       return;
     }
-    // System.out would hide why a write failed
-    OutputStream standard = new FileOutputStream(FileDescriptor.out);
+    OutputStream standard = new StandardOutput(); // System.out would hide why a write failed
     PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
     int code = execute(standard, err, args);
     // after a signal this call never returns, and the JVM ends with the signal's exit code
@@ -112,7 +111,7 @@ public final class Ackmark extends CommandGroup implements RunCommand.LossList {
     Terminal terminal = new Terminal(out, err, List.of(asOptions(args)));
     int code;
     try (out) {
-      code = runCommand(terminal);
+      code = runCommand(terminal, standard);
       out.flush();
     }
     if (watched.loss() == null) {
@@ -123,16 +122,25 @@ public final class Ackmark extends CommandGroup implements RunCommand.LossList {
     return code == ExitCode.OK.code() ? ExitCode.USAGE.code() : code;
   }
 
-  private static int runCommand(Terminal terminal) {
+  private static int runCommand(Terminal terminal, OutputStream standard) {
     try {
       return new CommandLines(Ackmark.class, terminal)
           .create()
-          .setExecutionStrategy(new BriefHelp())
+          .setExecutionStrategy(parsed -> {
+            if (standard instanceof StandardOutput own && loadsLogs(parsed)) {
+              own.reserve();
+            }
+            return new BriefHelp().execute(parsed);
+          })
           .execute(terminal.words().toArray(String[]::new));
     } catch (Error e) {
       terminal.error("the JVM failed: " + Reason.of(e));
       return ExitCode.FAILED.code();
     }
+  }
+
+  private static boolean loadsLogs(ParseResult parsed) {
+    return parsed.asCommandLineList().getLast().getCommandSpec().findOption("--log-path") != null;
   }
 
   /** Takes {@code help run} for {@code run --help}, and {@code version} for {@code --version}. */

@@ -120,7 +120,7 @@ public final class Worker implements AutoCloseable {
     requests.newLine();
     requests.flush();
     BufferedReader answers = process.inputReader(StandardCharsets.UTF_8);
-    // Native code and the JVM itself may print other lines.
+    // The JVM and its agents may print other lines while it starts.
     FutureTask<Optional<String>> line =
         new FutureTask<>(
             () -> answers.lines().filter(it -> it.startsWith(ANSWER_START)).findFirst());

@@ -1,14 +1,13 @@
 package org.ackmark.bench.measure;
 
 import java.io.BufferedReader;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.ackmark.bench.machine.StandardOutput;
 import org.ackmark.bench.process.ForkFailure;
 import org.ackmark.results.json.PlainJson;
 
@@ -34,8 +33,8 @@ public final class WorkerLoop {
   public static <R extends Record> void serve(Class<R> type, Handler<R> handler)
       throws IOException, InterruptedException {
     PrintStream answers =
-        new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
-    System.setOut(System.err);
+        new PrintStream(new StandardOutput().reserve(), true, StandardCharsets.UTF_8);
+    answers.println(); // ends any line that the JVM or an agent began during the start
     BlockingQueue<String> requests = new LinkedBlockingQueue<>(); // one at a time
     Thread.ofPlatform().daemon().name("ackmark-parent").start(() -> read(requests));
     long retainedBytes = 0;

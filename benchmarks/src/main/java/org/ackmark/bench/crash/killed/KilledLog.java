@@ -193,8 +193,10 @@ final class KilledLog implements VictimListener {
    * Blocks until the log has recovered from its last crash, or this incarnation can't. A log that
    * failed without a crash is a finding, and a new one begins.
    */
-  void awaitRecovered(HangTimer timer) throws IOException, InterruptedException {
+  void awaitRecovered(VictimProcess victim) throws IOException, InterruptedException {
+    HangTimer timer = victim.hangTimer();
     while (!recovered.await(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+      victim.requireReporting();
       // The I/O of the process is no sign of progress, because other logs share it.
       if (timer.isOver(tree -> tree.offsetsIn(folder.toAbsolutePath()).hashCode())) {
         throw new IOException(
@@ -215,8 +217,10 @@ final class KilledLog implements VictimListener {
   }
 
   /** Blocks until a bare log has something to lose. Its load is slow to start. */
-  void awaitWriting(HangTimer timer) throws TooSlowException, InterruptedException {
+  void awaitWriting(VictimProcess victim) throws IOException, InterruptedException {
+    HangTimer timer = victim.hangTimer();
     while (!writing.await(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+      victim.requireReporting();
       if (timer.isOver(_ -> 0)) {
         throw new TooSlowException(
             "%s acknowledged nothing for %s"

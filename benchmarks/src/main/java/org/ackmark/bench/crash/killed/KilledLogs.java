@@ -29,13 +29,12 @@ record KilledLogs(List<KilledLog> logs, Path errors, List<String> flags, Splitta
     try (VictimProcess victim = VictimProcess.start(errors, flags)) {
       for (KilledLog log : logs) {
         victim.serve(log.nextTask(trapped), log);
-        log.awaitRecovered(
-            victim.hangTimer()); // one after another, so that recovery times are meaningful
+        log.awaitRecovered(victim); // one after another, so that recovery times are meaningful
       }
       victim.release();
 
       for (KilledLog log : logs) {
-        log.awaitWriting(victim.hangTimer());
+        log.awaitWriting(victim);
       }
       if (trapped) {
         awaitTrapped();
@@ -68,7 +67,7 @@ record KilledLogs(List<KilledLog> logs, Path errors, List<String> flags, Splitta
       for (KilledLog log : logs) {
         if (log.hasUnexaminedCrash()) {
           victim.serve(log.recoveryTask(), log);
-          log.awaitRecovered(victim.hangTimer());
+          log.awaitRecovered(victim);
         }
       }
     }

@@ -3,8 +3,6 @@ package org.ackmark.bench.crash.killed;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +19,7 @@ import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.ScriptedLog;
 import org.ackmark.bench.crash.lab.SmallLog;
+import org.ackmark.bench.machine.StandardOutput;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.results.Reason;
 import org.ackmark.wal.Level;
@@ -38,9 +37,8 @@ final class Victim {
 
   /** Never returns: the process ends without closing a log. */
   public static void main(String[] args) throws IOException {
-    VictimPipe pipe = new VictimPipe(new FileOutputStream(FileDescriptor.out));
+    VictimPipe pipe = VictimPipe.open(new StandardOutput().reserve());
     CountDownLatch release = new CountDownLatch(1);
-    System.setOut(System.err); // keeps output of libraries out of the messages
     try (DataInputStream input = new DataInputStream(new BufferedInputStream(System.in))) {
       for (int index = 0; input.readBoolean(); index++) {
         VictimLog victim =

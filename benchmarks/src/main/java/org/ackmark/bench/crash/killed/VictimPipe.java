@@ -22,6 +22,9 @@ import org.apache.commons.io.function.IOConsumer;
 record VictimPipe(OutputStream pipe) {
   private static final int MAX_CHARACTERS = 1000; // of at most 3 bytes each
 
+  /** Precedes the first message. The JVM and its agents may print text, which has no such byte. */
+  private static final int START = 0;
+
   private enum Kind {
     ACKNOWLEDGED,
     FOUND,
@@ -30,6 +33,11 @@ record VictimPipe(OutputStream pipe) {
   }
 
   private static final List<Kind> KINDS = List.of(Kind.values());
+
+  static VictimPipe open(OutputStream pipe) throws IOException {
+    pipe.write(START);
+    return new VictimPipe(pipe);
+  }
 
   void acknowledged(int log, Commit commit) {
     send(
@@ -78,6 +86,9 @@ record VictimPipe(OutputStream pipe) {
    * meanwhile.
    */
   static void listen(DataInputStream pipe, List<VictimListener> logs) throws IOException {
+    for (int octet = pipe.read(); octet > START; ) {
+      octet = pipe.read();
+    }
     while (true) {
       int kind = pipe.read();
       if (kind < 0) {

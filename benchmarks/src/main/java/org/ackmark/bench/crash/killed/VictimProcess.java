@@ -19,19 +19,9 @@ import org.ackmark.wal.io.Joining;
  * exits whenever this process exits. Not thread-safe; listeners run on a separate thread.
  */
 final class VictimProcess implements AutoCloseable {
-  /**
-   * A victim runs for about a second, so slow optimizations do not pay. The JVM's own messages must
-   * not appear among those of the victim.
-   */
+  /** A victim runs for about a second, so slow optimizations do not pay. */
   private static final List<String> FLAGS =
-      List.of(
-          "-XX:TieredStopAtLevel=1",
-          "-XX:+UseSerialGC",
-          "-Xms64m",
-          "-Xmx1g",
-          "-XX:+DisplayVMOutputToStderr",
-          "-Xlog:disable",
-          "-Xlog:all=error:stderr");
+      List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xms64m", "-Xmx1g");
 
   private final Path errors;
   private final Process process;
@@ -50,7 +40,7 @@ final class VictimProcess implements AutoCloseable {
   /**
    * Starts a victim, which waits for {@link #serve tasks}.
    *
-   * @param errors file for its standard error; replaced if it exists
+   * @param errors file for all that it prints; replaced if it exists
    */
   static VictimProcess start(Path errors, List<String> moreFlags) throws IOException {
     return run(errors, command(errors, moreFlags), CallGate.OPEN);
@@ -127,12 +117,27 @@ final class VictimProcess implements AutoCloseable {
     long killedNs = System.nanoTime();
     destroy();
     if (!alive) {
-      throw new IOException("the child JVM exited unexpectedly: " + errorOutput());
+      throw exited();
     }
     if (listenFailure != null) {
       throw listenFailure;
     }
     return killedNs;
+  }
+
+  /**
+   * Throws if no more reports can come.
+   *
+   * @throws IOException if the victim has ended by itself, or sent an invalid message
+   */
+  void requireReporting() throws IOException {
+    if (!listening.isAlive()) {
+      throw listenFailure == null ? exited() : listenFailure;
+    }
+  }
+
+  private IOException exited() throws IOException {
+    return new IOException("the child JVM exited unexpectedly: " + errorOutput());
   }
 
   /** Starts a timer that tells whether the victim hangs. */
@@ -145,7 +150,7 @@ final class VictimProcess implements AutoCloseable {
   }
 
   private String errorOutput() throws IOException {
-    return Files.readString(errors, StandardCharsets.UTF_8).strip();
+    return new String(Files.readAllBytes(errors), StandardCharsets.UTF_8).strip();
   }
 
   /** Lets the victim end by itself, and blocks until it has. */
