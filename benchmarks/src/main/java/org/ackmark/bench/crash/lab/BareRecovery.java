@@ -1,6 +1,7 @@
 package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
+import java.util.Optional;
 import org.ackmark.wal.Wal;
 import org.apache.commons.io.function.IOBiConsumer;
 import org.apache.commons.io.function.IOSupplier;
@@ -29,8 +30,12 @@ public record BareRecovery(IOSupplier<Wal> opening) {
   public static RecoveryFinding held(Wal log, RecordScript script) throws IOException {
     try {
       return read(log, script, 0);
-    } catch (FaultException e) {
-      return e.finding(0);
+    } catch (IOException | RuntimeException e) {
+      Optional<FaultException> fault = FaultException.in(e);
+      if (fault.isEmpty()) {
+        throw e;
+      }
+      return fault.get().finding(0);
     }
   }
 

@@ -1,7 +1,9 @@
 package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
+import java.util.Optional;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** Thrown if the content of a log differs from what was written. */
 final class FaultException extends IOException {
@@ -21,6 +23,11 @@ final class FaultException extends IOException {
     this.validLsn = validLsn;
     this.fault = fault;
     this.nextLsn = nextLsn;
+  }
+
+  /** Finds the fault also as a cause, because a log may wrap the exceptions of its visitor. */
+  static Optional<FaultException> in(Throwable failure) {
+    return Optional.ofNullable(ExceptionUtils.throwableOfType(failure, FaultException.class));
   }
 
   RecoveryFinding finding(long recoveryNs) {

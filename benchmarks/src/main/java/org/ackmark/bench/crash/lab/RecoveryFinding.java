@@ -60,14 +60,15 @@ public record RecoveryFinding(
     long startNs = System.nanoTime();
     try {
       return recovery.apply(startNs);
-    } catch (FaultException e) {
-      return e.finding(System.nanoTime() - startNs);
     } catch (OutOfMemoryError e) {
       return refused(
               "the recovery ran out of memory: " + e.getMessage(), System.nanoTime() - startNs)
           .withRanOutOfMemory(true);
     } catch (IOException | RuntimeException | Error e) {
-      return refused(Reason.of(e), System.nanoTime() - startNs);
+      long recoveryNs = System.nanoTime() - startNs;
+      return FaultException.in(e)
+          .map(fault -> fault.finding(recoveryNs))
+          .orElseGet(() -> refused(Reason.of(e), recoveryNs));
     }
   }
 
