@@ -58,6 +58,11 @@ public final class ResultsException extends RuntimeException {
     return file + (line > 0 ? ":" + line : "") + ": " + problem;
   }
 
+  /** Returns whether the file does not exist. People may leave files out when they share a run. */
+  public boolean isOfMissingFile() {
+    return getCause() instanceof NoSuchFileException;
+  }
+
   public Path file() {
     return Path.of(file);
   }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 public record SchemaVersion(int major, int minor) {
   /** The version that this build writes. */
-  public static final SchemaVersion CURRENT = new SchemaVersion(1, 10);
+  public static final SchemaVersion CURRENT = new SchemaVersion(1, 11);
 
   private static final Pattern FORM = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
 

@@ -105,8 +105,7 @@ final class ExportCommand extends AckmarkCommand {
     if (includeUnreliable) {
       terminal.note("--include-doubtful has no effect here: doubtful rows are shown, and marked.");
     }
-    target.print(verbose);
-    return ExitCode.OK;
+    return target.print(verbose);
   }
 
   private ExitCode convert(ExportTarget target) {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.ResultsException;
@@ -25,7 +26,7 @@ import org.ackmark.results.watch.WatchResult;
  */
 record ExportTarget(List<Path> runs, Format to, Path out, Terminal terminal) {
   /** Writes the whole results of the runs, in a format that {@link Format#prints}. */
-  void print(boolean verbose) {
+  ExitCode print(boolean verbose) {
     boolean folder = writesFolder();
     List<Printout> results = runs.stream().map(run -> Printout.read(run, verbose)).toList();
     if (to == Format.CSV) {
@@ -33,6 +34,7 @@ record ExportTarget(List<Path> runs, Format to, Path out, Terminal terminal) {
           run.warnings().forEach(it -> terminal.note(Wrapping.oneLine(run.name() + ": " + it))));
     }
     write(List.of(to.print(results, out == null ? terminal.style() : TableStyle.plain())), folder);
+    return terminal.damaged(results.stream().flatMap(it -> it.damage().stream()).toList());
   }
 
   /** Returns whether {@code --out} is a directory. Fails if the format can't be written there. */

@@ -9,6 +9,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.results.Labelled;
+import org.ackmark.results.ResultsException;
 import org.ackmark.results.export.Format;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.report.Report;
@@ -68,15 +69,14 @@ final class ReportCommand extends AckmarkCommand {
           "results of JMH have no HTML report; add --format text, or use ackmark compare");
     }
     if (form != Form.HTML) {
-      new ExportTarget(runs, Format.valueOf(form.name()), out, terminal).print(verbose);
-      return ExitCode.OK;
+      return new ExportTarget(runs, Format.valueOf(form.name()), out, terminal).print(verbose);
     }
     // A report of two runs must not replace the report of the first.
     String name = runs.size() == 1 ? Report.FILE : Report.FILE_OF_TWO;
     Path file = out != null ? out : runs.getFirst().resolve(name);
     runs.forEach(run -> KnownLosses.stored().renew(run, terminal.err()));
-    Report.write(runs, file);
+    List<ResultsException> damage = Report.write(runs, file);
     terminal.out().println("Report: " + file);
-    return ExitCode.OK;
+    return terminal.damaged(damage);
   }
 }

@@ -13,6 +13,7 @@ import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Reason;
+import org.ackmark.results.ResultsException;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.TypedCommand;
@@ -239,10 +240,11 @@ public abstract class RecordingCommand extends ResultCommand {
   protected final void printHowToContinue(Path results, String command) {
     Path second =
         spec.commandLine().getParseResult().matchedOptionValue(BackgroundOptions.DIRECTORY, null);
-    StringBuilder line = new StringBuilder("ackmark " + command + " --resume " + results);
+    StringBuilder line =
+        new StringBuilder("ackmark " + command + " --resume " + Shell.word(results));
     (allDirectories.isEmpty() ? directory.all() : allDirectories)
-        .forEach(each -> line.append(" --dir ").append(each));
-    line.append(second == null ? "" : " " + BackgroundOptions.DIRECTORY + " " + second);
+        .forEach(each -> line.append(" --dir ").append(Shell.word(each)));
+    line.append(second == null ? "" : " " + BackgroundOptions.DIRECTORY + " " + Shell.word(second));
     notes().println("To continue: " + line + logins() + logs.repeated());
   }
 
@@ -274,9 +276,10 @@ public abstract class RecordingCommand extends ResultCommand {
   protected final ExitCode report(Path results, ExitCode code) {
     Path file = results.resolve(Report.FILE);
     try {
-      Report.write(List.of(results), file);
+      List<ResultsException> damage = Report.write(List.of(results), file);
       notes().println("Report: " + file);
-      return code;
+      ExitCode ofFiles = terminal.damaged(damage);
+      return code == ExitCode.OK ? ofFiles : code;
     } catch (RuntimeException e) {
       terminal.error("the report was not written: " + Reason.of(e));
       return code == ExitCode.OK ? ExitCode.USAGE : code;

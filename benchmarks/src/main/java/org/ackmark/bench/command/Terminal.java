@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.bench.session.RunConsole;
+import org.ackmark.results.ResultsException;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 
@@ -28,6 +30,20 @@ public record Terminal(PrintStream out, PrintStream err, List<String> words) {
   /** Prints on standard error why the command failed entirely or in part. */
   public void error(String sentence) {
     paragraph("ackmark: " + shortened(sentence));
+  }
+
+  /**
+   * Names the damaged files that an output had to do without.
+   *
+   * @return the exit code of the command that has written that output
+   */
+  public ExitCode damaged(List<ResultsException> files) {
+    if (files.isEmpty()) {
+      return ExitCode.OK;
+    }
+    List<String> problems = files.stream().map(ResultsException::getMessage).toList();
+    error("the output leaves out what is damaged: " + Phrases.first(3, "; ", problems));
+    return ExitCode.USAGE;
   }
 
   /** Prints a note about a result on standard error. */

@@ -20,7 +20,7 @@ public abstract class RateExperiment implements Experiment {
     loads.needs().require(loads.heap(), 1);
     this.loads = loads;
     // The reference writes suffice to detect a disturbed device.
-    this.probe = new BlockProbe(loads.session().directory(), /* others= */ List.of());
+    this.probe = new BlockProbe(/* others= */ List.of());
   }
 
   /** Creates the observer, which the caller closes. */

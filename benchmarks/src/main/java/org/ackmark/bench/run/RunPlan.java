@@ -271,8 +271,7 @@ record RunPlan(
   }
 
   private CostModel costModel() {
-    return CostModel.TYPICAL.withProbeBytes(
-        new BlockProbe(session.directory(), floors()).writtenBytes());
+    return CostModel.TYPICAL.withProbeBytes(new BlockProbe(floors()).writtenBytes());
   }
 
   private Estimate estimate(Schedule of, CostModel cost, DiskSpeed disk) {
@@ -465,7 +464,7 @@ record RunPlan(
         + LogFiles.totalBytes(
             schedule.observations().stream()
                 .flatMap(each -> LogSpace.needs(each, profile.limits())),
-            new BlockProbe(session.directory(), floors()).occupiedBytes());
+            new BlockProbe(floors()).occupiedBytes());
   }
 
   /**

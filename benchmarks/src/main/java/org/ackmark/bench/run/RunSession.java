@@ -57,7 +57,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     this.plan = plan;
     this.deadline = RunClock.deadline(plan, System::nanoTime);
     this.subjects = plan.schedule().observations();
-    this.probe = new BlockProbe(plan.session().directory(), plan.floors());
+    this.probe = new BlockProbe(plan.floors());
   }
 
   @Override

@@ -37,7 +37,6 @@ public final class BlockProbe {
   private static final long FILE_BYTES = 64L << 20;
   private static final long SLICE_BYTES = 32L << 20;
 
-  private final MeasuredDirectory directory;
   private final ProbePlan plan;
   private final List<ProbePoint> taken = new ArrayList<>();
   private int lastBlock = -1;
@@ -45,8 +44,7 @@ public final class BlockProbe {
   private List<ProbePoint> others;
   private List<ProbePoint> large; // null before the first probe
 
-  public BlockProbe(Path directory, Collection<Setting> others) {
-    this.directory = MeasuredDirectory.of(directory);
+  public BlockProbe(Collection<Setting> others) {
     Set<Setting> settings = new LinkedHashSet<>(List.of(REFERENCE, DIRECT_REFERENCE));
     settings.addAll(others);
     this.plan = plan(List.copyOf(settings));
@@ -75,31 +73,35 @@ public final class BlockProbe {
     return block == lastBlock;
   }
 
-  /** Probes the device before a block, counted from 0. */
-  public Floors take(int block) throws IOException {
-    return withLarge(block, () -> new Probe(directory, plan).run(Probe.Progress.none()), List.of());
+  /** Probes the device before a block, counted from 0, with files in {@code folder}. */
+  Floors take(int block, Path folder) throws IOException {
+    return withLarge(block, folder, once(folder, plan), List.of());
   }
 
   /**
-   * Like {@link #take}, but repeats only the reference write, on a file that stays in {@code
-   * folder}. Deleting the file each time, or evicting it by direct writes, would delay the syncs of
-   * the next measurement.
+   * Like {@link #take}, but repeats only the reference write, on a file that stays in {@code kept}.
+   * Deleting the file each time, or evicting it by direct writes, would delay the syncs of the next
+   * measurement.
    */
-  public Floors takeInPlace(int block, Path folder) throws IOException {
+  Floors takeInPlace(int block, Path folder, Path kept) throws IOException {
     if (reference == null) {
-      List<Setting> once = plan.settings().stream().filter(it -> !it.equals(REFERENCE)).toList();
-      others = record(block, () -> new Probe(directory, plan(once)).run(Probe.Progress.none()));
-      reference = new Probe(MeasuredDirectory.of(folder), plan(List.of(REFERENCE))).keepingFiles();
+      List<Setting> rest = plan.settings().stream().filter(it -> !it.equals(REFERENCE)).toList();
+      others = record(block, once(folder, plan(rest)));
+      reference = new Probe(MeasuredDirectory.of(kept), plan(List.of(REFERENCE))).keepingFiles();
     }
-    return withLarge(block, reference, others);
+    return withLarge(block, folder, reference, others);
   }
 
-  private Floors withLarge(int block, Probe.Repeatable probe, List<ProbePoint> earlier)
+  private static Probe.Repeatable once(Path folder, ProbePlan plan) {
+    return () -> new Probe(MeasuredDirectory.of(folder), plan).run(Probe.Progress.none());
+  }
+
+  private Floors withLarge(int block, Path folder, Probe.Repeatable probe, List<ProbePoint> earlier)
       throws IOException {
     if (large == null) {
-      ProbePlan once =
+      ProbePlan ofLarge =
           new ProbePlan(List.of(LARGE), 1, SLICE_NS, LARGE_FILE_BYTES, LARGE_FILE_BYTES);
-      large = new Probe(directory, once).run(Probe.Progress.none()).points();
+      large = once(folder, ofLarge).run().points();
     }
     return new Floors(
         Stream.of(record(block, probe), earlier, large).flatMap(List::stream).toList());

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.DirectoryLock;
 import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.doctor.Diagnosis;
@@ -15,6 +16,7 @@ import org.ackmark.bench.machine.doctor.Doctor;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.ClassPath;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.process.Repository;
 import org.ackmark.bench.replicas.HostDiagnoses;
@@ -24,6 +26,7 @@ import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Reason;
+import org.ackmark.results.ResultsException;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.compare.SetupChange;
@@ -35,10 +38,10 @@ import org.ackmark.results.json.Redactor;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * Manages a benchmark run whose results are saved. It locks the work directory, runs the
- * environment checks, creates or reopens the result files, and runs the {@link Experiment}. The
- * result files stay valid if the run is interrupted. Blocks until the run ends. Not thread-safe;
- * single use.
+ * Manages a benchmark run whose results are saved. It locks the work directory and the results,
+ * runs the environment checks, creates or reopens the result files, and runs the {@link
+ * Experiment}. The result files stay valid if the run is interrupted. Blocks until the run ends.
+ * Not thread-safe; single use.
  */
 public final class RecordedSession {
   private final SessionOptions options;
@@ -46,6 +49,7 @@ public final class RecordedSession {
   private final RunConsole console;
   private final Interruption interruption;
 
+  private DirectoryLock resultsLock; // null until the directory of the results is known
   private Recording recording; // null until the run has files
 
   private RecordedSession(
@@ -69,7 +73,7 @@ public final class RecordedSession {
    * @return the result; empty if the doctor refused, and nothing was recorded
    * @throws org.ackmark.bench.machine.DirectoryException if the directory can't be used
    * @throws org.ackmark.results.ResultsException if the results can't be written
-   * @throws UsageException if the run to continue has another identity
+   * @throws UsageException if the run to continue has another identity, or is still running
    * @throws InterruptedException if it was stopped before it had files; nothing is kept
    * @throws IOException if the device failed, or the experiment can't continue
    */
@@ -84,6 +88,10 @@ public final class RecordedSession {
         throw e;
       }
       throw new InterruptedException("stopped before anything was measured");
+    } finally {
+      if (session.resultsLock != null) {
+        session.resultsLock.close();
+      }
     }
   }
 
@@ -109,6 +117,9 @@ public final class RecordedSession {
 
   private Optional<Recorded> run() throws IOException, InterruptedException {
     Checkout.requireRoomForResults(options.out());
+    if (options.resume().isPresent()) { // before the doctor's trials could disturb a live run
+      lock(RunDirectory.open(options.resume().get()));
+    }
     try (WorkDirectory work = WorkDirectory.claim(options.directory());
         WorkDirectory second =
             work.claimSecond(options.secondDirectory(), experiment.neededSecondBytes())) {
@@ -133,6 +144,26 @@ public final class RecordedSession {
         return Optional.of(record(work, second, diagnosis, hosts));
       }
     }
+  }
+
+  /** Locks the results for this process, and removes the working files of a killed one. */
+  private void lock(RunDirectory results) throws IOException {
+    try {
+      resultsLock = DirectoryLock.take(results.path()).orElseThrow(() -> stillRunning(results));
+    } catch (IOException e) {
+      throw ResultsException.unwritable(results.path(), e);
+    }
+    for (Path left : RunDirectory.entries(results.path(), RunDirectory::isTemporary)) {
+      if (!left.endsWith(DirectoryLock.FILE)) {
+        DirectoryTrees.delete(left);
+      }
+    }
+  }
+
+  private static UsageException stillRunning(RunDirectory results) {
+    return new UsageException(
+        "run %s is still running in another ackmark process; wait for it, or stop it first"
+            .formatted(results.id()));
   }
 
   private Diagnosis diagnose() throws InterruptedException {
@@ -166,23 +197,39 @@ public final class RecordedSession {
             .with(hosts.environments());
     Redactor redactor = redactor(work, second);
     RunDirectory results = results(now, redactor);
+    if (resultsLock == null) {
+      lock(results);
+    }
     Run begun = begun(results.id(), now).withArms(arms);
     Run run = begun.withLogGit(logGit(begun));
     if (options.resume().isPresent()) {
-      run = resumed(results, run, environment);
+      run = resumed(results, run);
     } else {
       results.write(run);
+    }
+    if (hasBegun(results)) {
+      requireSameMachine(results, environment);
+      results.requireIntactHistograms();
+    } else {
       if (experiment.isTimed()) {
         results.writeFindings(
             Stream.concat(diagnosis.findings().stream(), hosts.findings().stream()).toList());
       }
-      results.write(environment);
       hosts.routes().write(results);
+      results.write(environment);
     }
     recording = new Recording(work, second, results, run, environment, console, interruption);
     Run ended = measured(run);
     results.write(ended);
+    if (ended.status() == RunStatus.COMPLETE) {
+      resultsLock.deleteFile();
+    }
     return new Recorded(ended, results, experiment.observations());
+  }
+
+  /** The environment is the last file that a run writes before it measures. */
+  private static boolean hasBegun(RunDirectory results) {
+    return results.exists(RunDirectory.ENVIRONMENT) || results.exists(RunDirectory.OBSERVATIONS);
   }
 
   /** Hides the machine and absolute paths. A relative path may be an ordinary word, and stays. */
@@ -259,12 +306,12 @@ public final class RecordedSession {
 
   /**
    * Returns the run in a directory as it was started. One run can't hold the results of two
-   * programs, two machines or two profiles.
+   * programs or two profiles.
    *
    * @param now the run that would continue it
    * @throws UsageException if that is a different run
    */
-  private static Run resumed(RunDirectory directory, Run now, Environment environment) {
+  private static Run resumed(RunDirectory directory, Run now) {
     Run run = directory.run();
     same(run, "with method version", run.methodVersion(), now.methodVersion());
     same(run, "with the profile", ProfileHash.of(run.profile()), ProfileHash.of(now.profile()));
@@ -273,6 +320,11 @@ public final class RecordedSession {
     same(run, "by the build", commit(run), commit(now));
     same(run, "with the log's commit", logCommit(run), logCommit(now));
     same(run, "with the compared builds", arms(run), arms(now));
+    return run;
+  }
+
+  private static void requireSameMachine(RunDirectory directory, Environment environment) {
+    Run run = directory.run();
     Environment was = directory.environment();
     if (!was.fingerprint().equals(environment.fingerprint())) {
       throw new UsageException(
@@ -289,7 +341,6 @@ public final class RecordedSession {
           "run %s was started on another network or number of CPUs, so it can't be resumed; %s; if a link was only busy, try again"
               .formatted(run.id(), change.get()));
     }
-    return run;
   }
 
   private static void same(Run run, String what, Object was, Object is) {

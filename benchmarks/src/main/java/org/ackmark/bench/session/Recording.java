@@ -65,14 +65,14 @@ public record Recording(
 
   /** Probes the device before a block, counted from 0. The result is on disk when this returns. */
   public Floors probe(BlockProbe probe, int block) throws IOException {
-    Floors floors = probe.take(block);
+    Floors floors = probe.take(block, folder("probe"));
     results.writeProbe(probe.taken());
     return floors;
   }
 
   /** Like {@link #probe}, by {@link BlockProbe#takeInPlace}. */
   public Floors probeInPlace(BlockProbe probe, int block) throws IOException {
-    Floors floors = probe.takeInPlace(block, folder("reference"));
+    Floors floors = probe.takeInPlace(block, folder("probe"), folder("reference"));
     results.writeProbe(probe.taken());
     return floors;
   }

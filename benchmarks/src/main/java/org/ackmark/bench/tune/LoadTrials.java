@@ -6,7 +6,6 @@ import org.ackmark.bench.load.RateObserver;
 import org.ackmark.bench.load.RateTrial;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.results.Observation;
-import org.ackmark.results.ResultsException;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.latency.HistogramFiles;
 import org.ackmark.results.latency.LatencyHistogram;
@@ -44,13 +43,9 @@ final class LoadTrials implements SettingTrials {
     if (name == null || !results.exists(name + ".hlog")) {
       return null;
     }
-    try {
-      List<LatencyInterval> intervals = HistogramFiles.readLog(results.file(name + ".hlog"));
-      LatencyHistogram all = LatencyInterval.merged(intervals, Timing.RESPONSE);
-      return all.count() == 0 ? null : all;
-    } catch (ResultsException e) {
-      return null; // a crash may have torn the file; the worst block then stands in for all
-    }
+    List<LatencyInterval> intervals = HistogramFiles.readLog(results.file(name + ".hlog"));
+    LatencyHistogram all = LatencyInterval.merged(intervals, Timing.RESPONSE);
+    return all.count() == 0 ? null : all;
   }
 
   @Override

@@ -18,6 +18,7 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.latency.HistogramFiles;
@@ -240,11 +241,13 @@ class TailVerdictTest {
   void shouldNotMergeServiceTimesOrFailOnATornFile(@TempDir Path run) throws Exception {
     RunDirectory results = RunDirectory.createAt(run, Redactor.none());
     Instant now = Instant.parse("2026-01-31T12:00:00Z");
-    HistogramFiles.writeLog(
+    DurableFile.replace(
         run.resolve("whole.hlog"),
-        List.of(
-            new LatencyInterval(Timing.SERVICE, now, now.plusSeconds(1), QUICK.histogram()),
-            new LatencyInterval(Timing.RESPONSE, now, now.plusSeconds(1), STALLED.histogram())));
+        HistogramFiles.log(
+            List.of(
+                new LatencyInterval(Timing.SERVICE, now, now.plusSeconds(1), QUICK.histogram()),
+                new LatencyInterval(
+                    Timing.RESPONSE, now, now.plusSeconds(1), STALLED.histogram()))));
     Files.writeString(run.resolve("torn.hlog"), "Tag=response,1");
     assertEquals(STALLED.response(), LoadTrials.responses(results, "whole").latency());
     assertNull(LoadTrials.responses(results, "torn"));

@@ -252,7 +252,7 @@ record Choices(
                     .orElse(
                         Boolean.TRUE.equals(run.outOfTime())
                             ? "increase --time"
-                            : Sustained.FILE + " lacks it, or can't be read")),
+                            : Sustained.FILE + " lacks it")),
             Optional.ofNullable(taken.dropCheck()).flatMap(check -> unexplained(taken, check)),
             Gap.unless(
                 choice.isFirm(),

@@ -20,6 +20,9 @@ import org.ackmark.results.ResultsException;
  * Different threads may write different files concurrently.
  */
 public final class DurableFile {
+  /** Begins the names of hidden working files, which a killed process may leave behind. */
+  public static final String TEMPORARY = ".ackmark-";
+
   private DurableFile() {}
 
   /**
@@ -60,7 +63,7 @@ public final class DurableFile {
   }
 
   private static void rename(Path file, byte[] bytes) throws IOException {
-    Path fresh = file.resolveSibling(temporaryName(file));
+    Path fresh = file.resolveSibling(temporaryName());
     Files.deleteIfExists(fresh);
     try {
       create(fresh, file);
@@ -73,8 +76,9 @@ public final class DurableFile {
   }
 
   /** Returns a hidden name that does not collide with the user's files. */
-  private static String temporaryName(Path file) {
-    return ".ackmark-" + ProcessHandle.current().pid() + "-" + file.getFileName() + ".tmp";
+  private static String temporaryName() {
+    return "%s%s-%s.tmp"
+        .formatted(TEMPORARY, ProcessHandle.current().pid(), Thread.currentThread().threadId());
   }
 
   /**

@@ -45,7 +45,7 @@ public final class RunDirectory {
   public static final String OBSERVATIONS = "observations.jsonl";
 
   public static final String RUN = "run.json";
-  private static final String ENVIRONMENT = "environment.json";
+  public static final String ENVIRONMENT = "environment.json";
   public static final String DOCTOR = "doctor.json";
   private static final String JMH = "jmh.json";
   private static final String NODES = "nodes";
@@ -95,12 +95,15 @@ public final class RunDirectory {
             .formatted(MAX_ATTEMPTS));
   }
 
-  /** Creates the directory at the given path; rejects one that is not empty. */
+  /**
+   * Creates the directory at the given path. Rejects one that holds anything but the working files
+   * of a run that was killed before it had begun.
+   */
   public static RunDirectory createAt(Path path, Redactor redactor) {
     try {
       Files.createDirectories(path);
       try (Stream<Path> entries = Files.list(path)) {
-        if (entries.findAny().isPresent()) {
+        if (!entries.allMatch(RunDirectory::isTemporary)) {
           throw new ResultsException(path, "not empty: each run needs a new or empty directory");
         }
       }
@@ -110,6 +113,11 @@ public final class RunDirectory {
     } catch (IOException e) {
       throw ResultsException.unwritable(path, e);
     }
+  }
+
+  /** Returns whether an entry is a working file, which holds no result. */
+  public static boolean isTemporary(Path entry) {
+    return entry.getFileName().toString().startsWith(DurableFile.TEMPORARY);
   }
 
   /** Throws if no file can be created at or below the path. Leaves no file behind. */
@@ -122,7 +130,7 @@ public final class RunDirectory {
       throw new ResultsException(there, "not a directory");
     }
     try {
-      Files.delete(Files.createTempFile(there, ".ackmark-", ".tmp"));
+      Files.delete(Files.createTempFile(there, DurableFile.TEMPORARY, ".tmp"));
     } catch (IOException e) {
       throw ResultsException.unwritable(path, e);
     }
@@ -182,12 +190,11 @@ public final class RunDirectory {
   }
 
   /**
-   * Writes {@code environment.json}, and a file in {@code nodes/} for each follower, with the
+   * Writes a file in {@code nodes/} for each follower, and then {@code environment.json}, with the
    * machine's identity redacted.
    */
   public void write(Environment environment) {
     Redactor hiding = redactor.hiding(environment);
-    DurableFile.replace(file(ENVIRONMENT), JsonText.pretty(environment, hiding));
     try {
       for (var follower : environment.followers().entrySet()) {
         Files.createDirectories(file(NODES));
@@ -198,6 +205,7 @@ public final class RunDirectory {
     } catch (IOException e) {
       throw ResultsException.unwritable(file(NODES), e);
     }
+    DurableFile.replace(file(ENVIRONMENT), JsonText.pretty(environment, hiding));
   }
 
   public void writeFindings(List<Finding> findings) {
@@ -227,11 +235,12 @@ public final class RunDirectory {
    * distribution of each kind to {@code <name>-service.hgrm} and {@code <name>-response.hgrm}.
    */
   public void writeHistograms(String name, List<LatencyInterval> intervals) {
-    HistogramFiles.writeLog(file(name + ".hlog"), intervals);
+    DurableFile.replace(file(name + ".hlog"), HistogramFiles.log(intervals));
     for (Timing timing : Timing.values()) {
       LatencyHistogram all = LatencyInterval.merged(intervals, timing);
       if (all.count() > 0) {
-        HistogramFiles.writePercentiles(file(name + "-" + timing.label() + ".hgrm"), all);
+        DurableFile.replace(
+            file(name + "-" + timing.label() + ".hgrm"), HistogramFiles.percentiles(all));
       }
     }
   }
@@ -299,6 +308,21 @@ public final class RunDirectory {
   /** Reads {@code observations.jsonl}, which may be empty or end in a torn line. */
   public List<Observation> completeObservations() {
     return reader.lines(file(OBSERVATIONS), Observation.class).all();
+  }
+
+  /**
+   * Reads the histograms of all observations so far, except those that were deleted.
+   *
+   * @throws ResultsException if one is damaged
+   */
+  public void requireIntactHistograms() {
+    if (exists(OBSERVATIONS)) {
+      completeObservations().stream()
+          .filter(observation -> observation.histogram() != null)
+          .map(observation -> observation.histogram() + ".hlog")
+          .filter(this::exists)
+          .forEach(name -> HistogramFiles.readLog(file(name)));
+    }
   }
 
   /**

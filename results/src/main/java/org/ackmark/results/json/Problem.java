@@ -70,8 +70,13 @@ final class Problem {
 
   /** Returns the message of the record's constructor, which Jackson wraps. */
   private static String refusal(ValueInstantiationException refused) {
-    Throwable cause = refused.getCause();
-    return cause == null ? firstLine(refused.getOriginalMessage()) : cause.getMessage();
+    return switch (refused.getCause()) {
+      case null -> firstLine(refused.getOriginalMessage());
+      case Throwable cause
+          when cause instanceof NullPointerException || cause.getMessage() == null ->
+          "a value is missing or null";
+      case Throwable cause -> cause.getMessage();
+    };
   }
 
   private static String mismatch(MismatchedInputException mismatch) {

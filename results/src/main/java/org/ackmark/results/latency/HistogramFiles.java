@@ -2,10 +2,8 @@ package org.ackmark.results.latency;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,10 +19,10 @@ import org.ackmark.results.ResultsException;
 import org.ackmark.results.json.JsonReader;
 
 /**
- * Reads and writes HdrHistogram's two text formats. An {@code .hlog} file holds one histogram per
+ * Reads and formats HdrHistogram's two text formats. An {@code .hlog} file holds one histogram per
  * time interval, tagged as service time or response time ({@link Timing}). An {@code .hgrm} file
  * holds one distribution as a table of percentiles. Its unit is milliseconds, as HdrHistogram's
- * plotter expects. Files are always written whole.
+ * plotter expects.
  */
 public final class HistogramFiles {
   private static final double NS_PER_MS = 1e6;
@@ -32,20 +30,29 @@ public final class HistogramFiles {
 
   private HistogramFiles() {}
 
-  public static void writeLog(Path file, List<LatencyInterval> intervals) {
+  /** Returns the content of an {@code .hlog}, which needs at least one interval. */
+  public static byte[] log(List<LatencyInterval> intervals) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     HistogramLogWriter writer = new HistogramLogWriter(bytes);
     writeHead(writer, intervals);
     intervals.forEach(interval -> writeInterval(writer, interval));
     writer.close();
-    write(file, bytes);
+    return bytes.toByteArray();
   }
 
-  /** Reads an {@code .hlog}; throws a ResultsException if it cannot be read to its end. */
+  /**
+   * Reads an {@code .hlog}.
+   *
+   * @throws ResultsException if it can't be read to its end, or has no interval; Ackmark writes no
+   *     such file
+   */
   public static List<LatencyInterval> readLog(Path file) {
     byte[] bytes = JsonReader.textOf(file);
     List<LatencyInterval> intervals = new ArrayList<>();
     List<Integer> lines = dataLines(bytes);
+    if (lines.isEmpty()) {
+      throw new ResultsException(file, "holds no histogram");
+    }
     try (HistogramLogReader reader = new HistogramLogReader(new ByteArrayInputStream(bytes))) {
       for (int line : lines) {
         intervals.add(readInterval(file, line, reader));
@@ -54,13 +61,13 @@ public final class HistogramFiles {
     return List.copyOf(intervals);
   }
 
-  /** Writes one distribution as {@code .hgrm}, in milliseconds. */
-  public static void writePercentiles(Path file, LatencyHistogram histogram) {
+  /** Returns the content of an {@code .hgrm}, in milliseconds. */
+  public static byte[] percentiles(LatencyHistogram histogram) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (PrintStream out = new PrintStream(bytes, false, StandardCharsets.UTF_8)) {
       histogram.histogram().outputPercentileDistribution(out, TICKS_PER_HALF_DISTANCE, NS_PER_MS);
     }
-    write(file, bytes);
+    return bytes.toByteArray();
   }
 
   private static void writeHead(HistogramLogWriter writer, List<LatencyInterval> intervals) {
@@ -68,9 +75,7 @@ public final class HistogramFiles {
     writer.outputComment("[Histograms in ns, Interval_Max in ms]");
     writer.outputComment("[Clamped to 1 h: " + clamped + " values]");
     writer.outputLogFormatVersion();
-    if (!intervals.isEmpty()) {
-      writer.outputStartTime(intervals.getFirst().startedAt().toEpochMilli());
-    }
+    writer.outputStartTime(intervals.getFirst().startedAt().toEpochMilli());
     writer.outputLegend();
   }
 
@@ -119,13 +124,5 @@ public final class HistogramFiles {
         .orElseThrow(() ->
             new ResultsException(
                 file, line, "the histogram tag must be 'service' or 'response', but is " + tag));
-  }
-
-  private static void write(Path file, ByteArrayOutputStream bytes) {
-    try {
-      Files.write(file, bytes.toByteArray());
-    } catch (IOException e) {
-      throw ResultsException.unwritable(file, e);
-    }
   }
 }

@@ -42,8 +42,14 @@ import org.ackmark.results.watch.WatchText;
  *
  * @param document what its command said at the end
  * @param rows the rows of its main table, whose JSON has their exact values
+ * @param damage the errors of the damaged files, which the document names and does without
  */
-public record Printout(String name, Document document, List<?> rows) {
+public record Printout(
+    String name, Document document, List<?> rows, List<ResultsException> damage) {
+  private Printout(String name, Document document, List<?> rows) {
+    this(name, document, rows, List.of());
+  }
+
   private record Row(
       @JsonUnwrapped Tradeoff row,
       int blocks,
@@ -175,7 +181,7 @@ public record Printout(String name, Document document, List<?> rows) {
     if (!view.gaps().isEmpty()) {
       text.faint("Not read: " + Phrases.first(verbose ? view.gaps().size() : 1, " ", view.gaps()));
     }
-    return new Printout(name, text, rows);
+    return new Printout(name, text, rows, view.damage());
   }
 
   static Document ending(Run run) {

@@ -10,6 +10,7 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.RunReader;
+import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.systems.MeasuredSetting;
 import org.ackmark.results.systems.SystemsTable;
 import org.ackmark.results.watch.WatchResult;
@@ -32,33 +33,38 @@ public final class Report {
    * Writes the report of one run, of two side by side, or of one watch. An existing file is
    * replaced.
    *
+   * @return the errors of the damaged files, which the report names and does without
    * @throws IllegalArgumentException if there is no run or more than two
    * @throws ResultsException if a directory holds no run that can be read, a watch is one of two,
    *     or the file can't be written
    */
-  public static void write(List<Path> runs, Path file) {
+  public static List<ResultsException> write(List<Path> runs, Path file) {
     if (runs.isEmpty() || runs.size() > MAX_RUNS) {
       throw new IllegalArgumentException("runs=" + runs.size() + ", must be 1 or 2");
     }
-    DurableFile.replace(file, page(runs, file));
+    Optional<String> special = pageWithoutObservations(runs);
+    List<RunView> views =
+        special.isPresent() ? List.of() : runs.stream().map(RunReader::read).toList();
+    DurableFile.replace(file, special.orElseGet(() -> new Page(views, file).render()));
+    return views.stream().flatMap(view -> view.damage().stream()).toList();
   }
 
-  private static String page(List<Path> runs, Path file) {
+  private static Optional<String> pageWithoutObservations(List<Path> runs) {
     List<MeasuredSetting> settings = Printout.systems(runs.getFirst());
     if (runs.size() == 1 && !settings.isEmpty()) {
-      return new PageFrame("Ackmark: systems", "systems")
-          .render(
-              PageFrame.header("What storage systems cost and lose"),
-              HtmlText.of(SystemsTable.document(settings)),
-              Element.of("footer"));
+      return Optional.of(
+          new PageFrame("Ackmark: systems", "systems")
+              .render(
+                  PageFrame.header("What storage systems cost and lose"),
+                  HtmlText.of(SystemsTable.document(settings)),
+                  Element.of("footer")));
     }
     Optional<Path> watch = runs.stream().filter(WatchResult::isIn).findFirst();
     if (watch.isEmpty()) {
       return crashesOnly(runs)
           .map(result ->
               new CrashPage(Printout.ending(RunDirectory.open(runs.getFirst()).run()), result)
-                  .render())
-          .orElseGet(() -> new Page(runs.stream().map(RunReader::read).toList(), file).render());
+                  .render());
     }
     if (runs.size() > 1) {
       throw new ResultsException(
@@ -66,7 +72,7 @@ public final class Report {
           "contains ackmark watch results, which cannot be shown side by side; create a separate"
               + " report");
     }
-    return new WatchPage(WatchResult.read(watch.get())).render();
+    return Optional.of(new WatchPage(WatchResult.read(watch.get())).render());
   }
 
   /** Returns the result of a single crash run that timed no commits. */

@@ -13,7 +13,7 @@ public final class Shell {
 
   /** Returns the text as one word, in quotes only if it needs them. */
   public static String word(String text) {
-    return text.matches("[\\w./+-]*") ? text : quoted(text);
+    return text.matches("[\\w./+-]+") ? text : quoted(text);
   }
 
   /** Returns a path as one word, without the home directory, so that a run can store it. */
@@ -21,6 +21,6 @@ public final class Shell {
     Path home = Path.of(System.getProperty("user.home"));
     boolean atHome = home.getNameCount() > 0 && path.startsWith(home);
     String text = (atHome ? home.relativize(path) : path).toString();
-    return (atHome ? "~/" : text.startsWith("-") ? "./" : "") + word(text);
+    return (atHome ? "~/" : text.startsWith("-") ? "./" : "") + (text.isEmpty() ? "" : word(text));
   }
 }

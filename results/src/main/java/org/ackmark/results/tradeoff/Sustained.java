@@ -89,15 +89,15 @@ public record Sustained(
         : Optional.of(window.why());
   }
 
-  /** Returns those that a run has stored. */
+  /**
+   * Returns those that a run has stored.
+   *
+   * @throws ResultsException if their file is damaged
+   */
   public static List<Sustained> in(Path run) {
-    try {
-      return Files.exists(run.resolve(FILE))
-          ? RunDirectory.open(run).object(FILE, All.class).rows
-          : List.of();
-    } catch (ResultsException e) {
-      return List.of(); // the advice then says that it lacks this file
-    }
+    return Files.exists(run.resolve(FILE))
+        ? RunDirectory.open(run).object(FILE, All.class).rows
+        : List.of();
   }
 
   /**

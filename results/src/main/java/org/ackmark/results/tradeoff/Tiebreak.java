@@ -26,15 +26,15 @@ public record Tiebreak(List<Observation> windows) {
     windows = List.copyOf(Checks.present("windows", windows));
   }
 
-  /** Returns the windows that a run has stored. */
+  /**
+   * Returns the windows that a run has stored.
+   *
+   * @throws ResultsException if their file is damaged
+   */
   public static Tiebreak in(Path run) {
-    try {
-      return Files.exists(run.resolve(FILE))
-          ? RunDirectory.open(run).object(FILE, Tiebreak.class)
-          : NONE;
-    } catch (ResultsException e) {
-      return NONE; // the recommendation then says that the blocks alone are too noisy
-    }
+    return Files.exists(run.resolve(FILE))
+        ? RunDirectory.open(run).object(FILE, Tiebreak.class)
+        : NONE;
   }
 
   /** Stores these windows beside the run's others. Durable on return. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.Samples;
+import org.ackmark.results.files.DurableFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +28,7 @@ class HistogramFilesTest {
 
   @Test
   void shouldReadBackWhatWasWritten() {
-    HistogramFiles.writeLog(file, intervals());
+    DurableFile.replace(file, HistogramFiles.log(intervals()));
     List<LatencyInterval> read = HistogramFiles.readLog(file);
     assertEquals(4, read.size());
     assertEquals(Timing.RESPONSE, read.get(1).timing());
@@ -40,7 +41,7 @@ class HistogramFilesTest {
 
   @Test
   void shouldWriteTheFormThatHistogramToolsRead() throws IOException {
-    HistogramFiles.writeLog(file, intervals());
+    DurableFile.replace(file, HistogramFiles.log(intervals()));
     List<String> lines = Files.readAllLines(file);
     assertEquals("#[Histograms in ns, Interval_Max in ms]", lines.get(0));
     assertEquals("#[Clamped to 1 h: 0 values]", lines.get(1));
@@ -63,7 +64,7 @@ class HistogramFilesTest {
 
   @Test
   void shouldNotMistakeADamagedLineForTheEnd() throws IOException {
-    HistogramFiles.writeLog(file, intervals());
+    DurableFile.replace(file, HistogramFiles.log(intervals()));
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
     lines.set(6, lines.get(6).substring(0, 60));
     Files.write(file, lines);
@@ -71,8 +72,17 @@ class HistogramFilesTest {
   }
 
   @Test
+  void shouldNotTakeAFileThatAPowerLossHasEmptiedForAWindowWithoutCommits() throws IOException {
+    for (String left : List.of("", "#[Histograms in ns, Interval_Max in ms]\n", "\0\0\0\0")) {
+      Files.writeString(file, left);
+      assertEquals(
+          file, assertThrows(ResultsException.class, () -> HistogramFiles.readLog(file)).file());
+    }
+  }
+
+  @Test
   void shouldNameTheLineOfATagThatIsUnknown() throws IOException {
-    HistogramFiles.writeLog(file, intervals());
+    DurableFile.replace(file, HistogramFiles.log(intervals()));
     Files.writeString(file, Files.readString(file).replace("Tag=response", "Tag=wait"));
     assertRefused(7);
   }
@@ -86,7 +96,7 @@ class HistogramFilesTest {
   /** The plotter of HdrHistogram writes "Latency (milliseconds)" beside them, whatever they are. */
   @Test
   void shouldWritePercentilesInTheUnitOfThePlotter() throws IOException {
-    HistogramFiles.writePercentiles(file, intervals().getFirst().histogram());
+    Files.write(file, HistogramFiles.percentiles(intervals().getFirst().histogram()));
     String text = Files.readString(file);
     assertTrue(text.contains("Value     Percentile TotalCount 1/(1-Percentile)"), text);
     assertTrue(text.contains("1.000 1.000000000000       2000"), text);

@@ -73,6 +73,7 @@ class AnswerSectionTest {
             Losses.unknown(),
             ReplicaLosses.NONE,
             Optional.empty(),
+            List.of(),
             List.of());
     return new Page(List.of(view), Path.of("run", "report.html")).render();
   }

@@ -95,6 +95,7 @@ public final class RunWithHoles {
         chance(0.5) ? losses() : Losses.unknown(),
         ReplicaLosses.NONE,
         Optional.empty(),
+        List.of(),
         List.of());
   }
 

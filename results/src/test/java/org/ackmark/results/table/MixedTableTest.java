@@ -21,6 +21,7 @@ import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Samples;
+import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.latency.HistogramFiles;
 import org.ackmark.results.latency.LatencyHistogram;
@@ -91,11 +92,12 @@ class MixedTableTest {
       for (int i = 0; i < 200; i++) {
         times.record(block == 3 && i < 64 ? 50_000_000 : 100_000);
       }
-      HistogramFiles.writeLog(
+      DurableFile.replace(
           folder.resolve(block + ".hlog"),
-          List.of(
-              new LatencyInterval(
-                  Timing.SERVICE, Samples.START, Samples.START.plusSeconds(1), times)));
+          HistogramFiles.log(
+              List.of(
+                  new LatencyInterval(
+                      Timing.SERVICE, Samples.START, Samples.START.plusSeconds(1), times))));
       windows.add(
           StoreRun.window(StoreRun.point("sync", 1, 1, 64), block, 200)
               .latency(times.latency())

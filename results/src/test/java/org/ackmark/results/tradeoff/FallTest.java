@@ -2,6 +2,7 @@ package org.ackmark.results.tradeoff;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
+import org.ackmark.results.ResultsException;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
@@ -157,7 +159,10 @@ class FallTest {
         .addTo(RunDirectory.open(folder));
     assertSays("consider group: 99,500");
     Files.writeString(folder.resolve(Sustained.FILE), "{");
-    assertSays("sustained.json lacks it, or can't be read");
+    ResultsException damaged = assertThrows(ResultsException.class, () -> assertSays("consider"));
+    assertEquals(folder.resolve(Sustained.FILE), damaged.file());
+    Files.delete(folder.resolve(Sustained.FILE));
+    assertSays("sustained.json lacks it");
   }
 
   @Test

@@ -3,17 +3,19 @@ package org.ackmark.bench.machine.doctor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.process.DirectoryTrees;
+import org.ackmark.results.files.DurableFile;
 
 /**
  * The marker file that identifies an Ackmark work directory and lists the subdirectories that are
- * safe to delete. Each subdirectory is listed before it is created, so a crash never leaves an
- * unlisted subdirectory.
+ * safe to delete. The list is synced before a subdirectory is created, so neither a kill nor a
+ * power loss leaves an unlisted one.
  */
 final class Marker {
   static final String NAME = ".ackmark";
@@ -27,20 +29,12 @@ final class Marker {
   private static final Pattern FOLDER_NAME = Pattern.compile("[a-z0-9][a-z0-9.-]*");
 
   private final Path directory;
-  private final List<String> folders; // guarded by this
+  private final Set<String> folders; // guarded by this
 
-  private Marker(Path directory, List<String> folders) {
+  /** Reads the marker of a directory. If there is none, the first change creates it. */
+  Marker(Path directory) {
     this.directory = directory;
-    this.folders = new ArrayList<>(folders);
-  }
-
-  /** Returns the marker of a directory, and creates it if there is none. */
-  static Marker open(Path directory) throws IOException {
-    Marker marker = new Marker(directory, folders(directory));
-    if (!Files.exists(directory.resolve(NAME))) {
-      Files.writeString(directory.resolve(NAME), HEAD);
-    }
-    return marker;
+    this.folders = new LinkedHashSet<>(folders(directory));
   }
 
   /** Returns the directories that a directory's marker lists; none without a marker. */
@@ -57,8 +51,8 @@ final class Marker {
     if (!FOLDER_NAME.matcher(name).matches()) {
       throw new IllegalArgumentException("name=" + name + ", must match " + FOLDER_NAME);
     }
-    Files.writeString(directory.resolve(NAME), FOLDER + name + "\n", StandardOpenOption.APPEND);
     folders.add(name);
+    store();
     DirectoryTrees.delete(directory.resolve(name));
     return Files.createDirectory(directory.resolve(name));
   }
@@ -69,6 +63,11 @@ final class Marker {
       DirectoryTrees.delete(directory.resolve(name));
     }
     folders.clear();
-    Files.writeString(directory.resolve(NAME), HEAD);
+    store();
+  }
+
+  private void store() {
+    String list = folders.stream().map(name -> FOLDER + name + "\n").collect(Collectors.joining());
+    DurableFile.replace(directory.resolve(NAME), HEAD + list);
   }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ackmark.bench.machine.DirectoryLock;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 
@@ -26,7 +27,7 @@ final class OtherRuns {
 
   static List<String> find(Path directory, KernelFiles files) {
     List<String> found = new ArrayList<>();
-    holder(directory.resolve(WorkDirectory.LOCK_NAME), files)
+    holder(directory.resolve(DirectoryLock.FILE), files)
         .ifPresent(pid -> found.add("another ackmark in this directory, process " + pid));
     Stream.of(System.getProperty("java.io.tmpdir"), "/tmp") // other JVMs ignore TMPDIR
         .distinct()

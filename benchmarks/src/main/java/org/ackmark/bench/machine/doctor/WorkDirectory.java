@@ -1,18 +1,14 @@
 package org.ackmark.bench.machine.doctor;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.DirectoryException.Reason;
+import org.ackmark.bench.machine.DirectoryLock;
 import org.ackmark.bench.machine.DiskIdentity;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
@@ -28,20 +24,13 @@ public final class WorkDirectory implements AutoCloseable {
   /** The default name, in the current directory. */
   public static final String DEFAULT_NAME = "ackmark-data";
 
-  static final String LOCK_NAME = ".ackmark-lock";
   private static final String FRESH_FILE_SYSTEM = "lost+found";
 
-  /**
-   * Directories claimed by this process. Opening and closing the lock file again would release its
-   * lock.
-   */
-  private static final Set<Path> CLAIMED = ConcurrentHashMap.newKeySet();
-
   private final Path path;
-  private final FileChannel lock;
+  private final DirectoryLock lock;
   private final Marker marker;
 
-  private WorkDirectory(Path path, FileChannel lock, Marker marker) {
+  private WorkDirectory(Path path, DirectoryLock lock, Marker marker) {
     this.path = path;
     this.lock = lock;
     this.marker = marker;
@@ -62,7 +51,7 @@ public final class WorkDirectory implements AutoCloseable {
     MeasuredDirectory.of(directory).requireWritable(bytes);
     Path path = absolute.toRealPath();
     refuseForeign(path, Marker.folders(path));
-    if (OtherRuns.holder(path.resolve(LOCK_NAME), KernelFiles.live()).isPresent()) {
+    if (OtherRuns.holder(path.resolve(DirectoryLock.FILE), KernelFiles.live()).isPresent()) {
       throw inUse(directory);
     }
   }
@@ -80,24 +69,17 @@ public final class WorkDirectory implements AutoCloseable {
    */
   public static WorkDirectory claim(Path directory) throws IOException {
     Path path = prepared(directory);
-    if (!CLAIMED.add(path)) {
-      throw inUse(directory);
-    }
-    FileChannel lock = null;
+    refuseForeign(path, Marker.folders(path));
+    DirectoryLock lock = DirectoryLock.take(path).orElseThrow(() -> inUse(directory));
     try {
-      refuseForeign(path, Marker.folders(path));
-      lock = locked(path, directory);
-      Marker marker = Marker.open(path);
+      Marker marker = new Marker(path);
       if (!Marker.folders(path).isEmpty()) {
         LeftoverMounts.removeOfDead(); // such as a file system of a crash lab
       }
       marker.deleteFolders();
       return new WorkDirectory(path, lock, marker);
     } catch (IOException | RuntimeException e) {
-      CLAIMED.remove(path);
-      if (lock != null) {
-        lock.close();
-      }
+      lock.close();
       throw e;
     }
   }
@@ -175,22 +157,6 @@ public final class WorkDirectory implements AutoCloseable {
     return name.startsWith(Marker.NAME) || name.equals(FRESH_FILE_SYSTEM);
   }
 
-  private static FileChannel locked(Path path, Path asked) throws IOException {
-    FileChannel channel =
-        FileChannel.open(
-            path.resolve(LOCK_NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    try {
-      FileLock lock = channel.tryLock();
-      if (lock == null) {
-        throw inUse(asked);
-      }
-      return channel;
-    } catch (IOException e) {
-      channel.close();
-      throw e;
-    }
-  }
-
   private static DirectoryException inUse(Path directory) {
     return new DirectoryException(
         Reason.IN_USE,
@@ -219,8 +185,6 @@ public final class WorkDirectory implements AutoCloseable {
   public void close() throws IOException {
     try (lock) {
       marker.deleteFolders();
-    } finally {
-      CLAIMED.remove(path);
     }
   }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.ackmark.bench.machine.CannedTree;
 import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.DirectoryException.Reason;
+import org.ackmark.bench.machine.DirectoryLock;
 import org.ackmark.bench.machine.KernelFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,7 +79,7 @@ class WorkDirectoryIT {
       assertRefused(Reason.IN_USE, temporary);
       assertEquals(
           Optional.of(other.pid()),
-          OtherRuns.holder(temporary.resolve(WorkDirectory.LOCK_NAME), KernelFiles.live()));
+          OtherRuns.holder(temporary.resolve(DirectoryLock.FILE), KernelFiles.live()));
       String expected = "another ackmark in this directory, process " + other.pid();
       assertTrue(OtherRuns.find(temporary, KernelFiles.live()).contains(expected), expected);
     } finally {

@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.files.RunDirectory;
@@ -28,10 +29,12 @@ final class HistogramReader {
   private static final int MAX_NAMED = 3;
 
   private final RunDirectory directory;
+  private final Consumer<ResultsException> errors;
   private final List<String> faults = new ArrayList<>();
 
-  HistogramReader(RunDirectory directory) {
+  HistogramReader(RunDirectory directory, Consumer<ResultsException> errors) {
     this.directory = directory;
+    this.errors = errors;
   }
 
   PointResult measured(Summary summary, List<Observation> all) {
@@ -71,6 +74,7 @@ final class HistogramReader {
     try {
       return HistogramFiles.readLog(directory.file(name + ".hlog"));
     } catch (ResultsException e) {
+      errors.accept(e);
       faults.add(name + ".hlog: " + e.problem() + ".");
       return List.of();
     }

@@ -30,6 +30,7 @@ import org.ackmark.results.tune.TuneResult;
 public final class RunReader {
   private final RunDirectory directory;
   private final List<String> gaps = new ArrayList<>();
+  private final List<ResultsException> errors = new ArrayList<>();
 
   private RunReader(RunDirectory directory) {
     this.directory = directory;
@@ -73,7 +74,8 @@ public final class RunReader {
         new Losses(optional(() -> CrashResult.read(directory)).orElse(List.of())).on(findings),
         optional(() -> ReplicaLosses.read(directory)).orElse(ReplicaLosses.NONE),
         optional(() -> TuneResult.read(directory).orElse(null)),
-        gaps);
+        gaps,
+        errors.stream().filter(error -> !error.isOfMissingFile()).toList());
   }
 
   /** Returns the observations. A crash test run stores any costs with its crash results. */
@@ -110,6 +112,7 @@ public final class RunReader {
     try {
       return Optional.ofNullable(reading.get());
     } catch (ResultsException e) {
+      errors.add(e);
       String place = e.line().isPresent() ? ", line " + e.line().getAsInt() : "";
       gaps.add(e.file().getFileName() + place + ": " + e.problem() + ".");
       return Optional.empty();
@@ -117,7 +120,7 @@ public final class RunReader {
   }
 
   private List<PointResult> points(List<Observation> observations) {
-    HistogramReader histograms = new HistogramReader(directory);
+    HistogramReader histograms = new HistogramReader(directory, errors::add);
     List<PointResult> points =
         Groups.by(observations, o -> new Key(o.point(), o.arm())).values().stream()
             .map(all -> histograms.measured(Summary.of(all).getFirst(), all))

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ProbePoint;
+import org.ackmark.results.ResultsException;
 import org.ackmark.results.Run;
 import org.ackmark.results.Status;
 import org.ackmark.results.compare.Comparison;
@@ -32,6 +33,7 @@ import org.ackmark.results.tune.TuneResult;
  * @param replicaLosses what its replicated logs lost
  * @param tuned the tuning result; empty if it is not a tuning run
  * @param gaps one sentence for each missing or damaged file
+ * @param damage the errors of the files that exist, but can't be read
  */
 public record RunView(
     Path path,
@@ -46,7 +48,8 @@ public record RunView(
     Losses losses,
     ReplicaLosses replicaLosses,
     Optional<TuneResult> tuned,
-    List<String> gaps) {
+    List<String> gaps,
+    List<ResultsException> damage) {
 
   /** Returns the tables of the run. Blocks while it reads histograms. */
   public List<Tradeoffs> tradeoffs() {
