@@ -40,7 +40,8 @@ class SecrecyTest {
     Redactor redactor =
         Redactor.standard()
             .hiding(Path.of("/mnt/customers/acme/wal"), "target")
-            .hidingName("db7.corp.example", "host");
+            .hidingName("db7.corp.example", "host")
+            .hidingWordsOf(List.of("mysql -phunter2"), List.of());
     assertEquals(List.of(), found(leave(redactor)));
   }
 
@@ -85,14 +86,7 @@ class SecrecyTest {
 
   private static Run run(Run like) {
     List<String> command =
-        List.of(
-            "ackmark",
-            "run",
-            "--dir",
-            "/mnt/customers/acme/wal",
-            "-Dstore.password=hunter2",
-            "--out",
-            "/home/bob/out");
+        List.of("ackmark", "run", "--dir", "/mnt/customers/acme/wal", "--out", "/home/bob/out");
     return Run.started(
             like.id(),
             like.methodVersion(),
@@ -104,7 +98,8 @@ class SecrecyTest {
             like.git(),
             like.startedAt())
         .withArms(like.arms())
-        .ended(RunStatus.FAILED, "db7.corp.example went away", like.startedAt().plusSeconds(9));
+        .ended(
+            RunStatus.FAILED, "db7.corp.example refused hunter2", like.startedAt().plusSeconds(9));
   }
 
   private static void export(StoredRun stored, Path path) throws IOException {

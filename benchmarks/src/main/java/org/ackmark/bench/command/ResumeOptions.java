@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.session.PrivateOptions;
 import org.ackmark.results.Run;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -20,18 +21,18 @@ import picocli.CommandLine.ParseResult;
  * interrupted run was started. The user may specify an original option again, but may not change
  * its value.
  *
- * <p>Private details, such as the home directory, are redacted when a run's command line is saved.
- * A redacted value can't be restored, so the resumed run takes that value from the new command
- * line.
+ * <p>A stored command line has placeholders for private values and paths. The resumed run takes
+ * those that its owner has not kept from the new command line.
  */
 record ResumeOptions(Run run, Path results, ParseResult stored, List<String> words) {
   /** Options that are checked elsewhere, or below. */
   private static final Set<String> ELSEWHERE = Set.of("--dir", "--log-path", "--out", "--resume");
 
   private static final Pattern HIDDEN = Pattern.compile("<[a-z]+>");
+  private static final Pattern HIDDEN_COMMAND = Pattern.compile("<[^<>]+ #\\p{XDigit}{4}>");
 
   ResumeOptions(Run run, Path results, ParseResult stored) {
-    this(run, results, stored, new ArrayList<>(run.command()));
+    this(run, results, stored, new ArrayList<>(stored.originalArgs()));
   }
 
   /**
@@ -111,6 +112,9 @@ record ResumeOptions(Run run, Path results, ParseResult stored, List<String> wor
 
   /** Each hidden part of {@code was} stands for any text. */
   private static boolean isSame(String was, String is) {
+    if (HIDDEN_COMMAND.matcher(was).matches()) {
+      return was.equals(PrivateOptions.ofCommand(is));
+    }
     String form =
         HIDDEN
             .splitAsStream(was + " ") // keeps what is empty at the end
@@ -120,7 +124,7 @@ record ResumeOptions(Run run, Path results, ParseResult stored, List<String> wor
   }
 
   private void reveal(String hidden, String value) {
-    if (HIDDEN.matcher(hidden).find()) {
+    if (isHidden(hidden)) {
       words.replaceAll(word ->
           word.equals(hidden) || word.endsWith("=" + hidden)
               ? word.substring(0, word.length() - hidden.length()) + value
@@ -131,11 +135,17 @@ record ResumeOptions(Run run, Path results, ParseResult stored, List<String> wor
   private void requireKnown(OptionSpec option) {
     for (String value : option.originalStringValues()) {
       boolean there = words.stream().anyMatch(w -> w.equals(value) || w.endsWith("=" + value));
-      if (there && HIDDEN.matcher(value).find()) {
+      if (there && isHidden(value)) {
         throw new UsageException(
             "run %s was started with %s %s, but private parts of that value were not saved; specify the option again"
                 .formatted(run.id(), option.longestName(), value));
       }
     }
+  }
+
+  /** A kept shell command may have angle brackets of its own. */
+  private boolean isHidden(String value) {
+    return (HIDDEN.matcher(value).find() || HIDDEN_COMMAND.matcher(value).matches())
+        && run.command().stream().anyMatch(w -> w.equals(value) || w.endsWith("=" + value));
   }
 }

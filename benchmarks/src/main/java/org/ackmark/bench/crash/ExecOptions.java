@@ -176,6 +176,11 @@ final class ExecOptions {
           "--replay: this crash state was recorded with %s; omit %s"
               .formatted(hasKeys ? "--exec" : "--run", option().get()));
     }
+    if (!stored.callable() && exec != null && !typed().has("--promise")) {
+      return withKeys()
+          .withPromise(stored.promise())
+          .withUser(typed().has("--user") ? user : stored.user());
+    }
     if (hasKeys || run != null || check == null) {
       return driver().orElse(stored);
     }

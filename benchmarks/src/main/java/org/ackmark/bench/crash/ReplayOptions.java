@@ -10,6 +10,7 @@ import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.command.ThirdPartyLogOptions;
 import org.ackmark.bench.command.TypedOptions;
+import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.SavedState;
 import org.ackmark.bench.crash.power.Reproducer;
@@ -29,7 +30,7 @@ final class ReplayOptions {
 
   private static final String USED =
       "--replay --mount --before --dir --dry-run --log-path --exec --run --check --user --promise"
-          + " --recover-within";
+          + " --recover-within --prepare";
 
   @Option(
       names = "--replay",
@@ -93,6 +94,7 @@ final class ReplayOptions {
         return ExitCode.OK;
       }
       if (stored.isOfDriver()) {
+        requireCommands(stored.driver());
         // Otherwise a missing driver would look like a loss.
         stored = stored.by(stored.driver().tryOut(folder.resolve("tried")));
       }
@@ -143,6 +145,15 @@ final class ReplayOptions {
                   states.stream().map(Path::toString).collect(Collectors.joining(", "))));
     }
     return states.getFirst();
+  }
+
+  private static void requireCommands(Driver driver) {
+    if (!driver.callable()) {
+      throw new UsageException(
+          "--replay: only the user who ran this test has its commands; specify "
+              + (driver.commands() == null ? "--exec" : "--run, --check and any --prepare")
+              + " again");
+    }
   }
 
   private static boolean isState(Path path) {

@@ -109,33 +109,10 @@ public final class EnvironmentReader {
         System.getProperty("java.vm.version", "unknown"),
         System.getProperty("java.vm.name", "unknown"),
         System.getProperty("java.home"),
-        arguments(ManagementFactory.getRuntimeMXBean().getInputArguments()),
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .filter(it -> !it.startsWith(Heap.LIMIT)) // the launcher's follows the free memory
+            .toList(),
         EnvironmentReader.class.desiredAssertionStatus());
-  }
-
-  /**
-   * Returns the arguments that change how code runs, without paths. Omits system properties, which
-   * may hold secrets.
-   */
-  static List<String> arguments(List<String> all) {
-    return all.stream()
-        .filter(EnvironmentReader::changesCode)
-        .filter(it -> !it.startsWith(Heap.LIMIT)) // the launcher's follows the free memory
-        .map(EnvironmentReader::withoutPath)
-        .toList();
-  }
-
-  private static boolean changesCode(String argument) {
-    return Stream.of("-X", "-ea", "-enableassertions", "-agent", "-javaagent")
-        .anyMatch(argument::startsWith);
-  }
-
-  private static String withoutPath(String argument) {
-    int cut =
-        argument.startsWith("-javaagent")
-            ? argument.indexOf(':')
-            : argument.startsWith("-agent") ? argument.indexOf('=') : argument.indexOf('/');
-    return cut < 0 ? argument : argument.substring(0, cut) + "…";
   }
 
   private static Memory memory(KernelFiles files) {

@@ -24,6 +24,7 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.report.Report;
+import org.ackmark.results.text.Shell;
 import org.ackmark.results.watch.WatchResult;
 import org.ackmark.results.watch.WatchText;
 import org.ackmark.results.watch.WatchVerdict;
@@ -189,7 +190,10 @@ public final class WatchCommand extends ResultCommand {
         .ifPresent(workload -> {
           Path file = folder.file(WatchedWorkload.FILE);
           DurableFile.replace(file, workload.text());
-          notes().println("To test a disk with this workload: ackmark check --workload " + file);
+          notes()
+              .println(
+                  "To test a disk with this workload: ackmark check --workload "
+                      + Shell.word(file));
         });
   }
 }

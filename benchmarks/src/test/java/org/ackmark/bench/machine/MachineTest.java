@@ -140,21 +140,6 @@ class MachineTest {
   }
 
   @Test
-  void shouldKeepSecretsAndPathsOutOfTheArguments() {
-    assertEquals(
-        List.of("-Xmx2g", "-ea", "-agentlib:jdwp…", "-javaagent…", "-XX:HeapDumpPath=…"),
-        EnvironmentReader.arguments(
-            List.of(
-                "-Xmx2g",
-                "-Dpassword=secret",
-                "-ea",
-                "-agentlib:jdwp=transport=dt_socket",
-                "-javaagent:/home/somebody/agent.jar",
-                "-XX:HeapDumpPath=/home/somebody",
-                "--add-opens=java.base/java.lang=ALL-UNNAMED")));
-  }
-
-  @Test
   void shouldComputeTheStolenShare() {
     CpuTime earlier = new CpuTime(1_000, 10, 0);
     assertEquals(5.0, new CpuTime(1_200, 20, 0).stealPercentSince(earlier));

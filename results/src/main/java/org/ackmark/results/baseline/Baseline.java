@@ -76,11 +76,25 @@ public record Baseline(
   /** Returns the series that continues with this run. */
   Baseline plus(StoredRun run) {
     return new Baseline(
+            name,
+            run.environment().fingerprint(),
+            run.profileHash(),
+            Stream.concat(runs.stream(), Stream.of(run)).toList(),
+            accepted)
+        .withLatestNames();
+  }
+
+  /** Returns the series in which each benchmark has the name that it has in the last run. */
+  Baseline withLatestNames() {
+    List<Renaming> all = runs.stream().map(it -> Renaming.of(it, runs.getLast())).toList();
+    return new Baseline(
         name,
-        run.environment().fingerprint(),
-        run.profileHash(),
-        Stream.concat(runs.stream(), Stream.of(run)).toList(),
-        accepted);
+        fingerprint,
+        profileHash,
+        all.stream().map(Renaming::run).toList(),
+        accepted.stream()
+            .map(it -> it.run() < all.size() ? all.get(it.run()).of(it) : it)
+            .toList());
   }
 
   static Baseline empty(String name) {

@@ -31,6 +31,8 @@ import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.json.ForkReader;
 import org.ackmark.results.json.JsonReader;
+import org.ackmark.results.json.JsonText;
+import org.ackmark.results.json.Redactor;
 
 /**
  * Stores baselines under {@code <fingerprint>_<profile hash>/<name>/<run>/}, so that different
@@ -203,7 +205,8 @@ public final class BaselineStore implements Baselines {
     runs.addAll(own);
 
     String[] hashes = setup.split("_", 2);
-    return Optional.of(new Baseline(name, hashes[0], hashes[1], runs, AcceptedFile.of(runs)));
+    return Optional.of(
+        new Baseline(name, hashes[0], hashes[1], runs, AcceptedFile.of(runs)).withLatestNames());
   }
 
   private static Optional<String> follows(List<StoredRun> runs) {
@@ -280,7 +283,7 @@ public final class BaselineStore implements Baselines {
       for (String file : COPIED) {
         Path source = run.path().resolve(file);
         if (Files.exists(source)) {
-          DurableFile.replace(next.resolve(file), Files.readAllBytes(source));
+          DurableFile.replace(next.resolve(file), storable(run, source));
         }
       }
       // Every run has the link, so that any of them can be deleted.
@@ -298,6 +301,21 @@ public final class BaselineStore implements Baselines {
     } catch (IOException e) {
       throw ResultsException.unwritable(baseline, e);
     }
+  }
+
+  /** Releases up to 1.4.0 stored more of a JVM's arguments than a copy may hold. */
+  private static byte[] storable(StoredRun run, Path file) throws IOException {
+    if (file.endsWith("environment.json")) {
+      return JsonText.pretty(JsonReader.tree(file), Redactor.patternsOnly())
+          .getBytes(StandardCharsets.UTF_8);
+    }
+    if (file.endsWith(RunDirectory.OBSERVATIONS) && run.fromJmh()) {
+      return run.observations().stream()
+          .map(it -> JsonText.line(it, Redactor.none()))
+          .collect(Collectors.joining())
+          .getBytes(StandardCharsets.UTF_8);
+    }
+    return Files.readAllBytes(file);
   }
 
   /**

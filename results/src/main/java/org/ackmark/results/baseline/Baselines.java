@@ -72,7 +72,7 @@ public sealed interface Baselines permits BaselineStore, RunFolder {
     runs(name)
         .filter(other -> !other.run().startedAt().isAfter(run.run().startedAt()))
         .sorted(Comparator.comparing(other -> other.run().startedAt()))
-        .flatMap(other -> other.observations().stream())
+        .flatMap(other -> Renaming.of(other, run).run().observations().stream())
         .forEach(each -> latest.put(benchmark(each.point()), each.point()));
     return run.observations().stream()
         .flatMap(each -> Stream.ofNullable(latest.get(benchmark(each.point()))))

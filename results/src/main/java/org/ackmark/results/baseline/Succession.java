@@ -87,7 +87,7 @@ record Succession(StoredRun run, Baseline baseline, Set<Part> changed) {
     Set<Point> own =
         run.observations().stream().map(Observation::point).collect(Collectors.toSet());
     return changed.contains(Part.PROFILE)
-        && baseline.runs().getLast().observations().stream()
+        && Renaming.of(baseline.runs().getLast(), run).run().observations().stream()
             .noneMatch(o -> own.contains(o.point()));
   }
 

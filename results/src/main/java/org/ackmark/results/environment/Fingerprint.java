@@ -143,6 +143,14 @@ public final class Fingerprint {
     return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
   }
 
+  /**
+   * Returns four hexadecimal digits of a text that may hold a password. They tell a few texts
+   * apart, but one of 65,536 wrong guesses fits them too.
+   */
+  public static String shortHash(String text) {
+    return hash(text).substring(0, 4);
+  }
+
   /** Returns a new digest. */
   public static MessageDigest sha256() {
     try {

@@ -10,7 +10,7 @@ import org.ackmark.results.Checks;
  * @param version such as {@code 25.0.1+8}
  * @param vmName name of the virtual machine
  * @param home the installation directory, which is redacted in result files by default
- * @param arguments the arguments of the virtual machine
+ * @param arguments the arguments of the virtual machine; only {@link JvmArguments} are kept
  * @param assertionsEnabled whether assertions are checked, which costs time
  */
 public record Jdk(
@@ -23,6 +23,6 @@ public record Jdk(
   public Jdk {
     Checks.present("vendor", vendor);
     Checks.present("version", version);
-    arguments = arguments == null ? List.of() : List.copyOf(arguments);
+    arguments = arguments == null ? List.of() : JvmArguments.storable(arguments);
   }
 }

@@ -2,19 +2,22 @@ package org.ackmark.results.files;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.jmh.JmhRun;
+import org.ackmark.results.jmh.JmhSettings;
 import org.ackmark.results.json.ForkReader;
 import org.ackmark.results.json.JsonReader;
-import org.ackmark.results.json.Redactor;
 
 /**
  * A benchmark run loaded from disk, with everything needed for a comparison. Immutable.
@@ -65,7 +68,7 @@ public record StoredRun(
     if (Files.isDirectory(path) || !isJmh(path)) {
       return isJmh(path) ? JmhFolder.read(path) : inDirectory(path, new ForkReader());
     }
-    return of(path, JmhRun.read(path, Redactor.standard()));
+    return of(path, JmhRun.read(path));
   }
 
   /**
@@ -73,9 +76,7 @@ public record StoredRun(
    * JmhRun#skim}.
    */
   public static StoredRun skim(Path path) {
-    return Files.isRegularFile(path)
-        ? of(path, JmhRun.skim(path, Redactor.standard()))
-        : inPlace(path);
+    return Files.isRegularFile(path) ? of(path, JmhRun.skim(path)) : inPlace(path);
   }
 
   private static StoredRun of(Path path, JmhRun jmh) {
@@ -101,7 +102,22 @@ public record StoredRun(
     boolean jmh = JmhRun.isProfile(run.profile());
     JsonReader.Lines<Observation> lines = jmh ? files.observations(forks) : files.observations();
     Environment machine = jmh ? JmhRun.environment(run) : files.environment();
-    return new StoredRun(directory, run, machine, lines.all(), lines.torn());
+    List<Observation> all = jmh ? withStorableSettings(lines.all()) : lines.all();
+    return new StoredRun(directory, run, machine, all, lines.torn());
+  }
+
+  private static List<Observation> withStorableSettings(List<Observation> forks) {
+    Map<Parameters, Parameters> storable = new HashMap<>();
+    return forks.stream()
+        .map(fork -> {
+          Parameters settings = storable.computeIfAbsent(fork.knobs(), JmhSettings::storable);
+          return settings.equals(fork.knobs()) ? fork : fork.withKnobs(settings);
+        })
+        .toList();
+  }
+
+  public StoredRun with(List<Observation> others) {
+    return new StoredRun(path, run, environment, others, torn, source);
   }
 
   /** Returns whether a run holds only crash results and no observations. */

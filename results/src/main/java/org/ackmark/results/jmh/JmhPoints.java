@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.ackmark.results.Point;
 import org.ackmark.results.environment.Fingerprint;
 import org.ackmark.results.json.Redactor;
@@ -21,13 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * thread-safe.
  */
 final class JmhPoints {
-  /** A count or a switch, such as {@code tokens=100}, is no secret whatever its name suggests. */
-  private static final Pattern HARMLESS =
-      Pattern.compile("(?i)(?!.*pass)\\w+=(\\d{1,7}|true|false)");
-
-  private static final int HASH_DIGITS = 6;
-
-  private final Redactor redactor;
+  private final Redactor redactor = Redactor.ofDirectories(); // a host or user may have any name
 
   private final Map<String, String> redacted = new HashMap<>();
 
@@ -35,8 +28,7 @@ final class JmhPoints {
   private final Map<List<String>, Set<String>> originals = new HashMap<>();
 
   /** Takes all results of the file. */
-  JmhPoints(Redactor redactor, List<ObjectNode> results) {
-    this.redactor = redactor;
+  JmhPoints(List<ObjectNode> results) {
     for (JsonNode result : results) {
       for (String parameter : parameters(result)) {
         originals.computeIfAbsent(key(result, parameter), _ -> new HashSet<>()).add(parameter);
@@ -101,7 +93,7 @@ final class JmhPoints {
   private String named(JsonNode result, String parameter) {
     return originals.get(key(result, parameter)).size() == 1
         ? redacted(parameter)
-        : redacted(parameter) + "#" + Fingerprint.hash(parameter).substring(0, HASH_DIGITS);
+        : redacted(parameter) + "#" + Fingerprint.shortHash(parameter);
   }
 
   /** The methods of a group have the parameters of the group. */
@@ -110,7 +102,6 @@ final class JmhPoints {
   }
 
   private String redacted(String parameter) {
-    return redacted.computeIfAbsent(
-        parameter, it -> HARMLESS.matcher(it).matches() ? it : redactor.redact(it));
+    return redacted.computeIfAbsent(parameter, it -> redactor.redact(JmhParameter.storable(it)));
   }
 }

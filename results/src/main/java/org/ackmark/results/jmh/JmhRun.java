@@ -33,7 +33,6 @@ import org.ackmark.results.environment.Jdk;
 import org.ackmark.results.environment.Kernel;
 import org.ackmark.results.environment.Memory;
 import org.ackmark.results.json.JsonReader;
-import org.ackmark.results.json.Redactor;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -87,17 +86,16 @@ public record JmhRun(Run run, List<Observation> observations) {
    *
    * @throws ResultsException if it can't be read, or holds anything but JMH results
    */
-  public static JmhRun read(Path file, Redactor redactor) {
-    return read(file, redactor, List::toString);
+  public static JmhRun read(Path file) {
+    return read(file, List::toString);
   }
 
   /**
    * Like {@link #read} in half the time, but its digest and id are not those that baselines know.
    */
-  public static JmhRun skim(Path file, Redactor redactor) {
+  public static JmhRun skim(Path file) {
     return read(
         file,
-        redactor,
         results ->
             results.stream()
                 .map(it -> it.hashCode() + " " + it.at("/primaryMetric/score").asString(""))
@@ -105,11 +103,10 @@ public record JmhRun(Run run, List<Observation> observations) {
                 .toString());
   }
 
-  private static JmhRun read(
-      Path file, Redactor redactor, Function<List<ObjectNode>, String> digested) {
+  private static JmhRun read(Path file, Function<List<ObjectNode>, String> digested) {
     List<ObjectNode> results = results(file);
     Instant date = dateIn(file).orElse(Instant.ofEpochMilli(file.toFile().lastModified()));
-    JmhPoints points = new JmhPoints(redactor, results);
+    JmhPoints points = new JmhPoints(results);
     Map<Point, Integer> forks = new HashMap<>();
     Map<String, String> metrics = new LinkedHashMap<>();
     Map<List<JsonNode>, Parameters> shared = new HashMap<>();
@@ -119,7 +116,7 @@ public record JmhRun(Run run, List<Observation> observations) {
         ObjectNode whole = results.get(i);
         Parameters settings =
             shared.computeIfAbsent(
-                SETTINGS.stream().map(whole::path).toList(), _ -> settings(whole, redactor));
+                SETTINGS.stream().map(whole::path).toList(), _ -> JmhSettings.of(whole));
         for (ObjectNode result : JmhPoints.withMethods(whole)) {
           Point point = points.of(result);
           for (JmhFork fork : JmhFork.of(result)) {
@@ -214,23 +211,6 @@ public record JmhRun(Run run, List<Observation> observations) {
     return fork.failure() == null
         ? builder.metric(fork.metric().label(), fork.value()).ok()
         : builder.failed(fork.failure());
-  }
-
-  /** Returns what JMH records of how a benchmark ran. Old versions of JMH record less. */
-  private static Parameters settings(JsonNode result, Redactor redactor) {
-    Map<String, String> settings = new HashMap<>();
-    for (String field : List.of("jmhVersion", "jdkVersion", "vmName", "vmVersion")) {
-      settings.put(field, result.path(field).asString(UNKNOWN));
-    }
-    for (String phase : List.of("warmup", "measurement")) {
-      String time = result.path(phase + "Time").asString(UNKNOWN);
-      settings.put(phase, result.path(phase + "Iterations").asString(UNKNOWN) + " x " + time);
-    }
-    JsonNode arguments = redactor.redact(result.path("jvmArgs"));
-    String all =
-        arguments.valueStream().map(it -> it.asString("")).collect(Collectors.joining(" "));
-    settings.put("jvmArgs", arguments.isArray() ? all : UNKNOWN);
-    return Parameters.of(settings);
   }
 
   private static ObjectNode profile(

@@ -1,20 +1,59 @@
 package org.ackmark.results.jmh;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Parameters;
+import org.ackmark.results.environment.Fingerprint;
+import org.ackmark.results.environment.JvmArguments;
 import org.ackmark.results.text.Phrases;
+import tools.jackson.databind.JsonNode;
 
-/** Names what differs between the settings of two forks of a {@link JmhRun}. Pure. */
+/** The settings of a fork of a {@link JmhRun}, and what differs between those of two. Pure. */
 public final class JmhSettings {
   private static final String ARGUMENTS = "jvmArgs";
+
+  /** A hash of the arguments that are not stored. */
+  private static final String OTHER_ARGUMENTS = "otherJvmArgs";
+
+  private static final String UNKNOWN = "unknown";
   private static final int MAX_NAMED = 5;
 
   private JmhSettings() {}
+
+  /** Returns what JMH records of how a benchmark ran. Old versions of JMH record less. */
+  static Parameters of(JsonNode result) {
+    Map<String, String> settings = new HashMap<>();
+    for (String field : List.of("jmhVersion", "jdkVersion", "vmName", "vmVersion")) {
+      settings.put(field, result.path(field).asString(UNKNOWN));
+    }
+    for (String phase : List.of("warmup", "measurement")) {
+      String time = result.path(phase + "Time").asString(UNKNOWN);
+      settings.put(phase, result.path(phase + "Iterations").asString(UNKNOWN) + " x " + time);
+    }
+    settings.put(ARGUMENTS, UNKNOWN);
+    if (result.path(ARGUMENTS).isArray()) {
+      List<String> all = result.path(ARGUMENTS).valueStream().map(it -> it.asString("")).toList();
+      List<String> others = // a path may be that of a job's checkout
+          all.stream().filter(it -> !JvmArguments.isStoredWhole(it) && !it.contains("/")).toList();
+      settings.put(ARGUMENTS, String.join(" ", JvmArguments.storable(all)));
+      settings.put(OTHER_ARGUMENTS, Fingerprint.shortHash(others.toString()));
+    }
+    return Parameters.of(settings);
+  }
+
+  /** Returns stored settings without the arguments that only releases up to 1.4.0 kept. */
+  public static Parameters storable(Parameters settings) {
+    Map<String, Object> values = new HashMap<>(settings.values());
+    if (values.get(ARGUMENTS) instanceof String all && !all.equals(UNKNOWN)) {
+      values.put(ARGUMENTS, String.join(" ", JvmArguments.storable(List.of(all.split(" ", -1)))));
+    }
+    return Parameters.of(values);
+  }
 
   /** Returns a sentence with the first few of the {@link #changes}; empty if there are none. */
   public static Optional<String> note(List<String> changes) {
@@ -29,8 +68,13 @@ public final class JmhSettings {
       String now = after.values().get(name).toString();
       String was = before.value(name).orElse(now).toString();
       if (!was.equals(now)) {
-        String change = "%s from %s to %s".formatted(name, was, now);
-        changes.put(name, name.equals(ARGUMENTS) ? arguments(was, now) : change);
+        changes.put(
+            name,
+            switch (name) {
+              case ARGUMENTS -> arguments(was, now);
+              case OTHER_ARGUMENTS -> "jvmArgs that are not stored, such as -D";
+              default -> "%s from %s to %s".formatted(name, was, now);
+            });
       }
     }
     if (changes.containsKey("jdkVersion")) {

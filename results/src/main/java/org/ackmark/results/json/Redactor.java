@@ -4,13 +4,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ackmark.results.environment.Device;
 import org.ackmark.results.environment.Environment;
+import org.ackmark.results.environment.JvmArguments;
+import org.ackmark.results.environment.MountOptions;
 import org.ackmark.results.environment.Target;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -19,18 +25,20 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * Removes sensitive text from result files: secrets, serial numbers, host names, user names, and
- * the paths of the home, JDK and benchmark directories. Each is replaced by a placeholder such as
- * {@code <home>}.
+ * Makes the text of result files fit to be shared. Of a JVM's arguments and of mount options it
+ * keeps what {@link JvmArguments} and {@link MountOptions} list. Serial numbers, host names, user
+ * names, and the paths of the home, JDK and benchmark directories become placeholders such as
+ * {@code <home>}. Messages, which may quote a tested program, also lose the words that {@link
+ * #hidingWordsOf} names.
  *
- * <p>Host and user names are not replaced in fields that hold only predefined values. For example,
- * a host might be named {@code sync}, which is also the name of a log variant. The variant name
- * must stay readable.
+ * <p>Host and user names are not replaced in predefined values, or in what identifies a benchmark.
+ * For example, a host might be named {@code sync}, which is also the name of a log variant.
  *
  * <p>Immutable and thread-safe.
  */
 public final class Redactor {
-  private static final Redactor NONE = new Redactor(false, List.of(), List.of());
+  private static final Redactor NONE =
+      new Redactor(false, List.of(), List.of(), List.of(), List.of());
 
   /** Fields whose texts come from this project, from JMH or from the kernel's own vocabulary. */
   private static final Set<String> VOCABULARY =
@@ -44,18 +52,27 @@ public final class Redactor {
           """
               .split("\\s+"));
 
-  private static final Set<String> SERIAL_FIELDS = Set.of("serial", "serialNumber", "wwn", "uuid");
-  private static final String TEMPORARY = "-Djava.io.tmpdir="; // the launcher passes TMPDIR so
-  private static final Pattern JVM_BINARY = Pattern.compile("^.*[/\\\\]bin[/\\\\](java[.\\w]*)$");
+  /** Fields that identify a benchmark or its settings, with all fields below them. */
+  private static final Set<String> IDENTITY =
+      Set.of("profile", "point", "params", "knobs", "log", "arms", "label");
+
+  /** Fields that may quote the error of a tested program or log. */
+  private static final Set<String> MESSAGES =
+      Set.of("found", "reason", "remark", "warnings", "unexplained", "sentence", "remedy");
 
   private final boolean active;
   private final List<Rule> paths;
   private final List<Rule> names;
+  private final List<Rule> words;
+  private final List<Rule> parts;
 
-  private Redactor(boolean active, List<Rule> paths, List<Rule> names) {
+  private Redactor(
+      boolean active, List<Rule> paths, List<Rule> names, List<Rule> words, List<Rule> parts) {
     this.active = active;
     this.paths = List.copyOf(paths);
     this.names = List.copyOf(names);
+    this.words = List.copyOf(words);
+    this.parts = List.copyOf(parts);
   }
 
   /** Returns a redactor that hides nothing. */
@@ -65,16 +82,19 @@ public final class Redactor {
 
   /** Returns a redactor that hides this process's user, directories, JDK and host. */
   public static Redactor standard() {
-    Redactor redactor =
-        patternsOnly()
-            .hiding(Path.of(System.getProperty("user.home")), "home")
-            .hiding(Path.of(System.getProperty("user.dir")), "cwd")
-            .hiding(Path.of(System.getProperty("java.home")), "jdk")
-            .hidingName(System.getProperty("user.name"), "user");
+    Redactor redactor = ofDirectories().hidingName(System.getProperty("user.name"), "user");
     for (String hostName : hostNames()) {
       redactor = redactor.hidingName(hostName, "host");
     }
     return redactor;
+  }
+
+  /** Returns a redactor that hides this process's directories and JDK, but no name. */
+  public static Redactor ofDirectories() {
+    return patternsOnly()
+        .hiding(Path.of(System.getProperty("user.home")), "home")
+        .hiding(Path.of(System.getProperty("user.dir")), "cwd")
+        .hiding(Path.of(System.getProperty("java.home")), "jdk");
   }
 
   /** Returns the full and short host names of this machine, without a DNS lookup. */
@@ -98,8 +118,8 @@ public final class Redactor {
   }
 
   /** Returns a redactor that hides only text that matches a pattern. */
-  static Redactor patternsOnly() {
-    return new Redactor(true, List.of(), List.of());
+  public static Redactor patternsOnly() {
+    return new Redactor(true, List.of(), List.of(), List.of(), List.of());
   }
 
   /** Returns a copy that also hides a path: as given, made absolute and with links resolved. */
@@ -107,7 +127,7 @@ public final class Redactor {
     List<Rule> more = new ArrayList<>(paths);
     more.addAll(Rule.forPath(path, label));
     more.sort(Comparator.comparingInt(Rule::length).reversed());
-    return new Redactor(active, more, names);
+    return new Redactor(active, more, names, words, parts);
   }
 
   /** Returns a copy that also hides a name wherever it occurs as a whole word. */
@@ -115,7 +135,32 @@ public final class Redactor {
     List<Rule> more = new ArrayList<>(names);
     more.addAll(Rule.forName(name, label));
     more.sort(Comparator.comparingInt(Rule::length).reversed());
-    return new Redactor(active, paths, more);
+    return new Redactor(active, paths, more, words, parts);
+  }
+
+  /**
+   * Returns a copy that keeps the words of commands out of messages, and also the values of this
+   * process's environment variables and JVM arguments.
+   *
+   * @param stored texts that the results hold anyway, such as a program's name; their words stay
+   */
+  public Redactor hidingWordsOf(Collection<String> commands, Collection<String> stored) {
+    Set<String> kept = stored.stream().flatMap(PrivateWords::of).collect(Collectors.toSet());
+    List<Rule> hidden =
+        Stream.concat(commands.stream().flatMap(PrivateWords::of), PrivateWords.ofThisProcess())
+            .filter(word -> !kept.contains(word))
+            .distinct()
+            .map(Rule::forPrivateWord)
+            .sorted(Comparator.comparingInt(Rule::length).reversed())
+            .toList();
+    return new Redactor(active, paths, names, hidden, parts);
+  }
+
+  /** Returns a copy that replaces a part of the commands that reproduce failures. */
+  public Redactor replacing(String part, String replacement) {
+    List<Rule> more = new ArrayList<>(parts);
+    more.add(Rule.of(Pattern.quote(part) + "(?= |$)", Matcher.quoteReplacement(replacement)));
+    return new Redactor(active, paths, names, words, more);
   }
 
   /** Returns a copy that also hides the host name, the serial numbers and the target paths. */
@@ -130,12 +175,17 @@ public final class Redactor {
     return redactor;
   }
 
+  /** Redacts a text that may be a message. */
   public String redact(String text) {
-    return active ? Rule.apply(names, withoutPaths(text)) : text;
+    return active ? Rule.apply(words, withoutNames(text)) : text;
   }
 
   public JsonNode redact(JsonNode tree) {
     return active ? redact("", tree) : tree;
+  }
+
+  private String withoutNames(String text) {
+    return Rule.apply(names, withoutPaths(text));
   }
 
   private String withoutPaths(String text) {
@@ -143,6 +193,9 @@ public final class Redactor {
   }
 
   private JsonNode redact(String field, JsonNode node) {
+    if (IDENTITY.contains(field) && !names.isEmpty()) {
+      return new Redactor(true, paths, List.of(), words, parts).redact(field, node);
+    }
     return switch (node) {
       case ObjectNode object -> redact(object);
       case ArrayNode array -> redact(field, array);
@@ -157,41 +210,30 @@ public final class Redactor {
     return copy;
   }
 
-  /** Redacts an array. In a command line, an option and its value are separate elements. */
   private JsonNode redact(String field, ArrayNode array) {
     ArrayNode copy = JsonNodeFactory.instance.arrayNode(array.size());
-    String before = "";
-    for (JsonNode element : array) {
-      String label = Rule.labelOfValueAfter(before);
-      copy.add(
-          label != null && element.isString()
-              ? StringNode.valueOf("<" + label + ">")
-              : redact(field, element));
-      before = element.isString() ? element.stringValue(null) : "";
+    if (field.equals("jvmArgs") || field.equals("arguments")) {
+      JvmArguments.storable(array.valueStream().map(it -> it.asString("")).toList())
+          .forEach(copy::add);
+    } else {
+      array.forEach(element -> copy.add(redact(field, element)));
     }
     return copy;
   }
 
   private String redact(String field, String text) {
-    if (SERIAL_FIELDS.contains(field)) {
-      return "<serial>";
-    }
-    if (field.equals("hostName")) {
-      return "<host>";
-    }
-    if (field.equals("jvm")) {
-      return redact(JVM_BINARY.matcher(text).replaceFirst("<jdk>/bin/$1"));
-    }
-    if (text.startsWith(TEMPORARY)) {
-      return TEMPORARY + "<tmp>";
-    }
-    if (Rule.secretName(field)) {
-      return "<secret>";
-    }
-    if (field.equals("replay")) { // must still run, and a relative path says nothing of the machine
-      return new Redactor(true, paths.stream().filter(Rule::isOfAbsolutePath).toList(), names)
-          .redact(text);
-    }
-    return VOCABULARY.contains(field) ? withoutPaths(text) : redact(text);
+    return switch (field) {
+      case "serial", "serialNumber", "wwn", "uuid" -> "<serial>";
+      case "hostName" -> "<host>";
+      case "jvm" -> "<jdk>/bin/java";
+      case "mountOptions" -> withoutPaths(MountOptions.storable(text));
+      case "replay" -> { // must still run, and a relative path says nothing of the machine
+        List<Rule> absolute = paths.stream().filter(Rule::isOfAbsolutePath).toList();
+        yield new Redactor(true, absolute, names, words, parts)
+            .withoutNames(Rule.apply(parts, text));
+      }
+      case String _ when MESSAGES.contains(field) -> redact(Rule.apply(parts, text));
+      default -> VOCABULARY.contains(field) ? withoutPaths(text) : withoutNames(text);
+    };
   }
 }

@@ -21,23 +21,9 @@ record Rule(Pattern pattern, String replacement, int length) {
 
   private static final int SHORTEST_NAME = 2;
 
-  private static final String SECRET =
-      "(?:password|passwd|passphrase|secret|token|api[-_.]?key|access[-_.]?key|private[-_.]?key"
-          + "|credential)";
-
-  private static final Pattern SECRET_NAME = Pattern.compile("(?i).*" + SECRET + ".*");
-  private static final Pattern SECRET_OPTION =
-      Pattern.compile("(?i)--?[\\w.-]*" + SECRET + "[\\w.-]*");
-
-  /** Applied before the path rules, so that a path inside a secret does not split the secret. */
+  /** Applied before the rules for paths. */
   static final List<Rule> FIRST =
       List.of(
-          of("(?i)([\\w.-]*" + SECRET + "[\\w.-]*\\s*[=:]\\s*)(\"[^\"]*\"|\\S+)", "$1<secret>"),
-          of("(?i)(--?[\\w.-]*" + SECRET + "[\\w.-]*)\\s+(?!-)\\S+", "$1 <secret>"),
-          of("://[^/\\s:@]+:[^/\\s@]+@", "://<secret>@"),
-          of("\\b(?:AKIA|ASIA)[0-9A-Z]{16}\\b", "<secret>"),
-          of("\\bgh[pousr]_[A-Za-z0-9]{20,}\\b", "<secret>"),
-          of("\\beyJ[\\w-]{8,}\\.[\\w-]+\\.[\\w-]*", "<secret>"),
           of(
               "(?i)\\b(serial(?:[ _-]?(?:number|no))?|s/n|wwid|wwn)(\\s*[=:]\\s*)\\S+",
               "$1$2<serial>"),
@@ -45,12 +31,7 @@ record Rule(Pattern pattern, String replacement, int length) {
           of("(?i)\\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b", "<uuid>"),
           of("\\b\\d{1,3}(?:\\.\\d{1,3}){3}(?=:\\d)", "<host>"),
           of("(?i)\\b[0-9a-f]{1,4}(?::[0-9a-f]{1,4}){7}(?:%[\\w.-]+)?(?=:\\d)", "<host>"),
-          of( // a replica's host, in the JSON among the arguments of a benchmark's JVM
-              "(\"id\":\\d+,\"host\":)\"[^\"]*\"(,\"port\":\\d+)"
-                  + "(?:,\"(?:ssh|command|directory)\":\"(?:[^\"\\\\]++|\\\\.)*+\")*",
-              "$1\"<host>\"$2"),
-          of("(--ssh=).+", "$1<hosts>"),
-          of("(--dir[= ])\\S+", "$1<target>"),
+          of("(--dir[= ])\\S+", "$1<target>"), // in advice
           of("/[^\\s\"':=,;<>]*/bin/java\\b", "<jdk>/bin/java"),
           of("/usr/lib/jvm/[^/\\s\"':=,;<>]+", "<jdk>"));
 
@@ -102,6 +83,15 @@ record Rule(Pattern pattern, String replacement, int length) {
     return List.of(literal("(?<![\\w-])", name, "(?![\\w-])", label));
   }
 
+  /**
+   * Returns the rule for a private word. One of letters alone may be a part of an ordinary word.
+   */
+  static Rule forPrivateWord(String word) {
+    return word.chars().allMatch(Character::isLetter)
+        ? literal("(?<!\\p{L})", word, "(?!\\p{L})", "private")
+        : literal("", word, "", "private");
+  }
+
   private static Rule literal(String before, String text, String after, String label) {
     return new Rule(
         Pattern.compile(before + Pattern.quote(text) + after), "<" + label + ">", text.length());
@@ -113,21 +103,5 @@ record Rule(Pattern pattern, String replacement, int length) {
     } catch (IOException _) {
       return path.toAbsolutePath().normalize();
     }
-  }
-
-  /** Returns whether a field of that name holds a secret. */
-  static boolean secretName(String field) {
-    return SECRET_NAME.matcher(field).matches();
-  }
-
-  /** Returns the placeholder for the value of an option; null if the value need not be hidden. */
-  static String labelOfValueAfter(String option) {
-    if (option.equals("--dir")) {
-      return "target";
-    }
-    if (option.equals("--ssh")) {
-      return "hosts";
-    }
-    return SECRET_OPTION.matcher(option).matches() ? "secret" : null;
   }
 }

@@ -88,7 +88,7 @@ class JmhRunTest {
 
     List<String> names = parameters(run);
     assertEquals(List.of("tokens=1", "MAX_SIZE=1"), names.subList(0, 2));
-    assertTrue(names.get(2).matches("password=<secret>#\\w{6}"), names::toString);
+    assertTrue(names.get(2).matches("password=<secret>#\\w{4}"), names::toString);
     assertEquals(4, Set.copyOf(names).size());
   }
 

@@ -18,8 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 class RedactorTest {
   private static final Redactor REDACTOR =
@@ -49,11 +51,6 @@ class RedactorTest {
         "db7.corp.example answers|<host> answers",
         "db70, sdb7 and db7-a|db70, sdb7 and db7-a",
         "alicein wonderland|alicein wonderland",
-        "-Dstore.password=hunter2 -Xmx1g|-Dstore.password=<secret> -Xmx1g",
-        "API_KEY=a/home/alice/b|API_KEY=<secret>",
-        "--auth-token abc123 --dry-run|--auth-token <secret> --dry-run",
-        "https://bob:pw@example.org/x|https://<secret>@example.org/x",
-        "key AKIAABCDEFGHIJKLMNOP|key <secret>",
         "serial: S64FNE0R123456|serial: <serial>",
         "-XX:+UseSerialGC|-XX:+UseSerialGC",
         "/dev/disk/by-id/nvme-X_S64F is it|/dev/disk/by-id/<serial> is it",
@@ -61,9 +58,7 @@ class RedactorTest {
         "--peer 10.1.2.3:7000|--peer <host>:7000",
         "25.0.3.1 is a version|25.0.3.1 is a version",
         "ackmark run --dir data --out o|ackmark run --dir <target> --out o",
-        "--ssh=db2:/mnt/a b,db3|--ssh=<hosts>",
         "at fd00:0:0:0:0:0:0:2:7400|at <host>:7400",
-        "{\"id\":1,\"host\":\"db2\",\"port\":7400,\"ssh\":\"me@db2\",\"zone\":\"a\"}|{\"id\":1,\"host\":\"<host>\",\"port\":7400,\"zone\":\"a\"}",
         "--dir=../acme|--dir=<target>",
       })
   void shouldHideOnlyIdentifyingText(String text, String redacted) {
@@ -71,20 +66,44 @@ class RedactorTest {
     assertEquals(redacted, REDACTOR.redact(redacted), "redacted twice");
   }
 
-  @Test
-  void shouldHideTheTemporaryFolderAmongTheArgumentsOfAJvm() {
-    JsonNode arguments = JsonNodeFactory.instance.arrayNode().add("-Djava.io.tmpdir=/a customer");
-    assertEquals(
-        "-Djava.io.tmpdir=<tmp>", Redactor.patternsOnly().redact(arguments).get(0).asString());
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          jvmArgs      | -Xmx2g                          | -Xmx2g
+          jvmArgs      | -XX:+UseZGC                     | -XX:+UseZGC
+          jvmArgs      | -XX:MaxRAMPercentage=7.5        | -XX:MaxRAMPercentage=7.5
+          jvmArgs      | -ea                             | -ea
+          jvmArgs      | -ea:com.acme...                 | -ea…
+          jvmArgs      | -XX:OnError=mail acme           | -XX:OnError=…
+          jvmArgs      | -Xlog:gc:file=acme.log          | -Xlog…
+          jvmArgs      | -javaagent:a.jar=acme           | -javaagent…
+          jvmArgs      | -agentpath:/acme/a.so           | -agentpath…
+          jvmArgs      | -agentlib:jdwp=address=acme     | -agentlib:jdwp…
+          jvmArgs      | -Dcolour=acme                   | ''
+          jvmArgs      | -Djava.io.tmpdir=/a customer    | ''
+          jvmArgs      | --patch-module=java.base=/acme  | ''
+          mountOptions | data=ordered                    | data=ordered
+          mountOptions | commit=30                       | commit=30
+          mountOptions | username=acme                   | username=<private>
+          mountOptions | addr=10.1.2.3                   | addr=<private>
+          mountOptions | lowerdir=/acme                  | lowerdir=/<private>
+          """)
+  void shouldStoreOnlyWhatIsListed(String field, String given, String stored) {
+    ObjectNode object = JsonNodeFactory.instance.objectNode();
+    object.putArray(field).add(given);
+    JsonNode once = REDACTOR.redact(object);
+
+    assertEquals(stored, once.path(field).path(0).asString(""));
+    assertEquals(once, REDACTOR.redact(once), "redacted twice");
   }
 
   @Test
   void shouldRedactTheJvmAndItsArgumentsInWhatJmhWrites() throws IOException {
     String text = JsonText.pretty(redactedJmh());
     assertTrue(text.contains("\"jvm\": \"<jdk>/bin/java\""), text);
-    assertTrue(text.contains("\"-Dack.dir=<home>/data\""), text);
-    assertTrue(text.contains("\"-Dack.password=<secret>\""), text);
-    assertTrue(text.contains("\"-Dack.agent=<home>/.m2/agent.jar\""), text);
+    assertFalse(text.contains("-Dack"), text);
     assertFalse(text.contains("alice"), text);
     assertFalse(text.contains("/usr/lib/jvm"), text);
     assertFalse(text.contains("hunter2"), text);
@@ -99,12 +118,28 @@ class RedactorTest {
     assertNotEquals(original, redacted);
   }
 
-  @Test
-  void shouldRedactTheValueAfterASecretOptionAndAfterTheDirectory() {
-    String words = "[\"ackmark\",\"--token\",\"abc\",\"--dir\",\"x\",\"--seed\",\"7\"]";
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "mysql -pswordfish",
+        "redis-cli -a swordfish",
+        "COLOUR='swordfish' psql",
+        "psql postgres://bob:swordfish@db/x"
+      })
+  void shouldNotLetAnErrorMessageRepeatTheCommand(String command) {
+    JsonNode failure = tree("{\"found\":\"denied for swordfish\",\"verdict\":\"swordfish\"}");
+
     assertEquals(
-        "[\"ackmark\",\"--token\",\"<secret>\",\"--dir\",\"<target>\",\"--seed\",\"7\"]",
-        REDACTOR.redact(tree(words)).toString());
+        "{\"found\":\"denied for <private>\",\"verdict\":\"swordfish\"}",
+        REDACTOR.hidingWordsOf(List.of(command), List.of()).redact(failure).toString());
+    assertEquals(failure, REDACTOR.redact(failure));
+  }
+
+  @Test
+  void shouldNotRenameAProfileOrAParameterAfterAMachine() {
+    JsonNode run = tree("{\"profile\":{\"variants\":[\"db7\"]},\"params\":{\"store\":\"alice\"}}");
+
+    assertEquals(run, REDACTOR.redact(run));
   }
 
   @Test
@@ -130,13 +165,6 @@ class RedactorTest {
     }
     assertEquals("disk <serial> is worn", redactor.redact("disk S64FNE0R123456 is worn"));
     assertTrue(text.contains(Samples.environment().fingerprint()), text);
-  }
-
-  @Test
-  void shouldHideASecretByTheNameOfItsField() {
-    assertEquals(
-        "{\"authToken\":\"<secret>\",\"tokens\":5}",
-        REDACTOR.redact(tree("{\"authToken\":\"abc\",\"tokens\":5}")).toString());
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.process.CommandName;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Metric;
@@ -44,7 +45,13 @@ public record CostBlocks(Driver driver, Optional<Driver> against, int blocks, lo
   /** A build and its turn in each block; {@code arm} is null if there is only one build. */
   private record Turn(Arm arm, Driver driver) {
     static Turn of(String name, Arm.Role role, Driver driver) {
-      String build = Redactor.standard().redact(driver.command()); // as stored, for --resume
+      // Two builds may differ only in their directories, which a label leaves out.
+      String build =
+          CommandName.isListed(driver.command())
+              ? Redactor.ofDirectories().redact(driver.command()) // as stored, for --resume
+              : CommandName.program(driver.command())
+                  + " #"
+                  + Fingerprint.shortHash(driver.command());
       return new Turn(new Arm(name, role, build, null), driver);
     }
   }
@@ -61,7 +68,7 @@ public record CostBlocks(Driver driver, Optional<Driver> against, int blocks, lo
 
   /** Returns what runs must share to be compared. It does not depend on where the driver lies. */
   public Map<String, Object> profile() {
-    String command = Fingerprint.hash(Redactor.standard().redact(driver.withoutDirectories()));
+    String command = Fingerprint.hash(driver.label());
     return Map.of("method", METHOD_VERSION, "driver", command, "observationNs", eachNs);
   }
 

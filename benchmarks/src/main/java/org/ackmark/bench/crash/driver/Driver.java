@@ -5,14 +5,15 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.process.CommandName;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.process.Tasks.Action;
 import org.ackmark.results.Parameters;
@@ -58,13 +59,6 @@ public record Driver(
   /** The largest run whose history fits into memory. */
   public static final int MAX_OPERATIONS = 500_000;
 
-  private static final int LABEL_LENGTH = 48; // fits a PostgreSQL setting and its value
-
-  private static final Pattern QUOTED_DIRECTORY =
-      Pattern.compile("(['\"])[/.$][^'\"]*/([^'\"/]+)\\1");
-  private static final Pattern DIRECTORY =
-      Pattern.compile("(?<![^\\s=:])(?=[/.~$])[^\\s=:]*/(?=[^\\s/])");
-
   public Driver {
     operations = operations == null ? OPERATIONS : operations;
     exitCodeCounts = exitCodeCounts != null && exitCodeCounts;
@@ -95,28 +89,31 @@ public record Driver(
     return withRecoveryNs(recoveryNs == UNLESS_HUNG ? ns : Math.min(ns, recoveryNs));
   }
 
-  /**
-   * Returns the command in one line, without its directory, and without its middle if it is long.
-   */
+  /** Returns the name that results have instead of the command. */
   @Override
   public String label() {
-    String name = withoutDirectories();
-    int half = (LABEL_LENGTH - "...".length()) / 2;
-    return name.length() <= LABEL_LENGTH
-        ? name
-        : name.substring(0, half) + "..." + name.substring(name.length() - half);
+    return CommandName.of(command);
   }
 
-  /**
-   * Returns the command in one line, without its directory. A driver with keys also loses those of
-   * the paths among its arguments, because a job's checkout may lie elsewhere each time.
-   */
-  String withoutDirectories() {
-    String line = command.strip().replaceAll("\\s*\\R\\s*", " ");
-    if (commands == null) {
-      line = DIRECTORY.matcher(QUOTED_DIRECTORY.matcher(line).replaceAll("$2")).replaceAll("");
-    }
-    return line.replaceFirst("^\\S*/(?=\\S)", "");
+  /** Returns all shell commands of the driver. */
+  public List<String> allCommands() {
+    return commands == null
+        ? List.of(command)
+        : List.of(command, commands.prepare(), commands.check());
+  }
+
+  /** Returns the driver without its commands, as a saved crash state has it. It can't be called. */
+  public Driver withheld() {
+    return withCommand("")
+        .withCommands(
+            commands == null
+                ? null
+                : new Commands("", "", commands.cutAfterNs(), commands.cutChosen()));
+  }
+
+  /** Returns whether the commands are known, as they are unless they were {@link #withheld}. */
+  public boolean callable() {
+    return !command.isEmpty();
   }
 
   @Override

@@ -3,6 +3,8 @@ package org.ackmark.bench.crash.lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
@@ -10,6 +12,7 @@ import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.results.json.PlainJson;
+import org.ackmark.results.json.Redactor;
 import org.ackmark.wal.sim.SimDisk;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.SerializationFeature;
@@ -17,7 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A log's files after a crash, saved with the settings needed to rerun recovery. Stored as a
- * directory that contains {@code state.json} and a {@code files} subdirectory. Immutable.
+ * directory that contains {@code state.json} and a {@code files} subdirectory, which only its owner
+ * can read. Immutable.
  *
  * @param neededLsn the LSN up to which recovery must find every record
  */
@@ -28,8 +32,13 @@ public record SavedState(TestedLog subject, RecordScript script, long neededLsn,
   private static final String FILES = "files";
 
   public void save(Path folder, Map<String, byte[]> files) throws IOException {
-    new Contents(files).writeTo(Files.createDirectories(folder.resolve(FILES)));
-    Files.write(folder.resolve(DESCRIPTION), JSON.writeValueAsBytes(this));
+    Path data = Files.createDirectories(folder.resolve(FILES));
+    Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
+    new Contents(files).writeTo(data);
+    String said = Redactor.patternsOnly().hidingWordsOf(List.of(), List.of()).redact(found);
+    Files.write(
+        folder.resolve(DESCRIPTION),
+        JSON.writeValueAsBytes(new SavedState(subject, script, neededLsn, said)));
   }
 
   public static boolean isAt(Path folder) {

@@ -9,11 +9,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -22,21 +24,29 @@ import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.PagedImage;
+import org.ackmark.bench.process.CommandName;
+import org.ackmark.bench.process.PrivateState;
 import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.crash.FailingState;
 import org.ackmark.results.json.PlainJson;
+import org.ackmark.results.json.Redactor;
 import org.apache.commons.io.function.IOConsumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A compressed file that reproduces a failed crash test. The file contains the flushed contents of
  * the device, the writes issued since the last flush, and a list of the writes that the crash lost.
  * A seed alone cannot reproduce a failure, because kernel thread scheduling is not deterministic.
- * Immutable.
+ * Only its owner can read the file, because it holds a program's data. A driver's commands are in
+ * the owner's {@link PrivateState} instead. Immutable.
  */
 public record Reproducer(Note note, BlockTrace trace) {
   private static final long MAGIC = 0x41434b_504f574552L; // "ACKPOWER", shortened
+  private static final String KEY = "commandsKey";
   private static final int BUFFER_BYTES = 64 << 10;
 
   /** The state of a log beyond this size is mostly random records, which no effort compresses. */
@@ -90,7 +100,7 @@ public record Reproducer(Note note, BlockTrace trace) {
     try (DataOutputStream out =
         new DataOutputStream(new BufferedOutputStream(compressing(file), BUFFER_BYTES))) {
       out.writeLong(MAGIC);
-      byte[] text = PlainJson.MAPPER.writeValueAsBytes(note);
+      byte[] text = PlainJson.MAPPER.writeValueAsBytes(withCommandsKept());
       out.writeInt(text.length);
       out.write(text);
       writeImage(trace.base(), out);
@@ -100,9 +110,24 @@ public record Reproducer(Note note, BlockTrace trace) {
     }
   }
 
+  /** Returns the note to save. A random key takes the place of private commands. */
+  private JsonNode withCommandsKept() {
+    if (!isOfDriver()
+        || (driver().commands() == null && CommandName.isListed(driver().command()))) {
+      return PlainJson.MAPPER.valueToTree(note);
+    }
+    String key = UUID.randomUUID().toString();
+    PrivateState.ofUser().keep(key, driver());
+    Redactor redactor =
+        Redactor.patternsOnly().hidingWordsOf(driver().allCommands(), List.of(driver().label()));
+    ObjectNode saved = PlainJson.MAPPER.valueToTree(by(driver().withheld()).note);
+    return saved.put("found", redactor.redact(note.found())).put(KEY, key);
+  }
+
   private OutputStream compressing(Path file) throws IOException {
     boolean futile = !isOfDriver() && trace.sizeBytes() > LARGE_BYTES;
-    return new GZIPOutputStream(Files.newOutputStream(file), BUFFER_BYTES) {
+    return new GZIPOutputStream(
+        Files.newOutputStream(PrivateState.createFile(file)), BUFFER_BYTES) {
       {
         def.setLevel(futile ? Deflater.NO_COMPRESSION : Deflater.DEFAULT_COMPRESSION);
       }
@@ -264,6 +289,8 @@ public record Reproducer(Note note, BlockTrace trace) {
   public static boolean isAt(Path file) {
     try (DataInputStream in = open(file)) {
       return in.readLong() == MAGIC;
+    } catch (AccessDeniedException _) {
+      return file.toString().endsWith(".gz"); // reading it will report the error
     } catch (IOException e) {
       return false;
     }
@@ -280,7 +307,8 @@ public record Reproducer(Note note, BlockTrace trace) {
   }
 
   /**
-   * Reads a file from {@link #save}.
+   * Reads a file from {@link #save}. Its driver is {@link Driver#callable} only if this user has
+   * its commands.
    *
    * @throws IOException if it can't be read; the message is for the user
    */
@@ -289,9 +317,16 @@ public record Reproducer(Note note, BlockTrace trace) {
       if (in.readLong() != MAGIC) {
         throw new IOException("unrecognised file format");
       }
-      Note note = PlainJson.read(in.readNBytes(in.readInt()), Note.class);
+      ObjectNode saved = PlainJson.read(in.readNBytes(in.readInt()), ObjectNode.class);
+      Optional<Driver> kept =
+          Optional.ofNullable(saved.remove(KEY))
+              .flatMap(key -> PrivateState.ofUser().read(key.asString(""), Driver.class));
+      Note note = PlainJson.read(PlainJson.MAPPER.writeValueAsBytes(saved), Note.class);
       PagedImage base = readImage(in);
-      return new Reproducer(note, new BlockTrace(base, readEvents(in)));
+      Reproducer stored = new Reproducer(note, new BlockTrace(base, readEvents(in)));
+      return kept.map(stored::by).orElse(stored);
+    } catch (AccessDeniedException e) {
+      throw new UsageException(file + " can be read only by its owner; repeat this with sudo", e);
     } catch (IOException e) {
       throw new IOException(file + " is not a valid crash state file: " + e.getMessage(), e);
     }

@@ -63,7 +63,7 @@ class CostBlocksTest {
           LIB=/ci/17/lib.so $PWD/driver --rate=1/2  | LIB=lib.so driver --rate=1/2
           """)
   void shouldNotStartANewSeriesWhenTheCheckoutMoves(String command, String name) {
-    assertEquals(name, driver(command).label());
+    assertEquals(driver(name).label(), driver(command).label());
     assertEquals(profile(name), profile(command));
   }
 
