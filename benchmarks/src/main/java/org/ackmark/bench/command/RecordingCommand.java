@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.HostSource;
+import org.ackmark.bench.session.PrivateOptions;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Reason;
@@ -107,7 +108,7 @@ public abstract class RecordingCommand extends ResultCommand {
 
   /** Makes a {@link #stopped} command start a new run, for a disk that it had not reached. */
   protected final void startOnDisk(int number) {
-    List<String> stored = resumedRun().command();
+    List<String> stored = PrivateOptions.commandOf(resumedRun());
     out = new TypedCommand(stored).sets("--out") ? besideResumed(DISK + number) : null;
     words = withPlaces(stored, directory.path(), out);
     resume = null;
@@ -142,7 +143,8 @@ public abstract class RecordingCommand extends ResultCommand {
         hosts,
         doctor.strict,
         doctor.allowBusy,
-        words == null ? terminal.words() : words);
+        words == null ? terminal.words() : words,
+        StoredOptions.privateIn(spec));
   }
 
   /**
@@ -162,7 +164,7 @@ public abstract class RecordingCommand extends ResultCommand {
    */
   protected final <C extends RecordingCommand> C stopped(Class<C> type) {
     Run run = resumedRun();
-    ParseResult stored = parsed(run, run.command());
+    ParseResult stored = parsed(run, PrivateOptions.commandOf(run));
     if (!type.isInstance(stored.commandSpec().userObject())) {
       throw new UsageException(
           "run %s was started by %s; resume it with that command"

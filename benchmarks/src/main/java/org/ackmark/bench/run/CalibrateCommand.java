@@ -11,6 +11,7 @@ import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.ResultCommand;
+import org.ackmark.bench.command.StoredOptions;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.profile.Change;
@@ -155,7 +156,8 @@ public final class CalibrateCommand extends ResultCommand {
             SessionOptions.in(directory.path())
                 .withStrict(doctor.strict)
                 .withAllowBusy(doctor.allowBusy)
-                .withCommand(terminal.words()),
+                .withCommand(terminal.words())
+                .withPrivateOptions(StoredOptions.privateIn(typed().command())),
             profile,
             changes.variants,
             all,

@@ -69,6 +69,7 @@ final class RaceLoad {
     return SessionOptions.in(race.directory())
         .withOut(Optional.of(results.resolve(FOLDER)))
         .withAllowBusy(true)
+        .withPrivateOptions(race.privateOptions())
         .withCommand(race.command().stream().map(redactor::redact).toList());
   }
 }

@@ -205,6 +205,7 @@ public final class RecordedSession {
     if (options.resume().isPresent()) {
       run = resumed(results, run);
     } else {
+      options.privateOptions().keep(run, options.command());
       results.write(run);
     }
     if (hasBegun(results)) {
@@ -223,6 +224,7 @@ public final class RecordedSession {
     results.write(ended);
     if (ended.status() == RunStatus.COMPLETE) {
       resultsLock.deleteFile();
+      options.privateOptions().forget(ended);
     }
     return new Recorded(ended, results, experiment.observations());
   }
@@ -235,6 +237,7 @@ public final class RecordedSession {
   /** Hides the machine and absolute paths. A relative path may be an ordinary word, and stays. */
   private Redactor redactor(WorkDirectory work, WorkDirectory second) {
     Redactor redactor = Redactor.standard().hiding(work.path(), "target");
+    redactor = options.privateOptions().hiddenBy(redactor, options.command());
     redactor = second == null ? redactor : redactor.hiding(second.path(), "background");
     for (Hosts.Host host : options.hosts().map(Hosts::hosts).orElse(List.of())) {
       // With the port, as in errors: the name alone may be an ordinary word.
@@ -299,7 +302,7 @@ public final class RecordedSession {
         identity.profileName(),
         PlainJson.MAPPER.valueToTree(identity.profile()),
         identity.seed(),
-        options.command(),
+        options.privateOptions().hiddenIn(options.command()),
         Checkout.git(),
         startedAt);
   }

@@ -19,6 +19,8 @@ import org.ackmark.results.BackgroundPlace;
  * @param source the nodes of replicas on other machines
  * @param strict whether warnings from the environment checks prevent the run
  * @param allowBusy whether a busy disk only causes a warning
+ * @param command the command line as it was typed
+ * @param privateOptions the parts of it that the results must not hold
  */
 @RecordBuilder
 public record SessionOptions(
@@ -29,7 +31,8 @@ public record SessionOptions(
     HostSource source,
     boolean strict,
     boolean allowBusy,
-    List<String> command)
+    List<String> command,
+    PrivateOptions privateOptions)
     implements SessionOptionsBuilder.With {
   public SessionOptions {
     command = List.copyOf(command);
@@ -51,6 +54,7 @@ public record SessionOptions(
         .directory(directory)
         .source(HostSource.listed(Optional.empty()))
         .command(List.of())
+        .privateOptions(PrivateOptions.NONE)
         .build();
   }
 
