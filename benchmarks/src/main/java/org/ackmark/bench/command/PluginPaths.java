@@ -7,18 +7,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.jar.JarFile;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.Plugin;
 import org.ackmark.bench.process.PluginLoader;
 
 /**
  * Finds the jars and directories that may contain third-party log implementations, without loading
- * any classes. It searches the paths given on the command line and two directories named {@code
- * plugins}: one next to the {@code ackmark} launcher script, and one in the current directory.
+ * any classes. It searches the paths given on the command line and the directory {@code plugins}
+ * next to the {@code ackmark} launcher script. The current directory may be another user's, and is
+ * never searched.
  */
 final class PluginPaths {
   static final String SERVICE = PluginLoader.SERVICE;
@@ -26,22 +27,23 @@ final class PluginPaths {
   private PluginPaths() {}
 
   /**
-   * Returns the plugins: first the given ones, then those in the directories {@code plugins}.
+   * Returns the plugins: first the given ones, then those in the directory {@code plugins}.
    *
    * @param given jars and directories from the command line; jars in such a directory are used too
-   * @param homes directories that may contain {@code plugins}
+   * @param home the directory that may contain {@code plugins}
    * @throws UsageException if one does not exist, or Java can't use it
    */
-  static List<Plugin> of(List<Path> given, List<Path> homes) {
+  static List<Plugin> of(List<Path> given, Optional<Path> home) {
     List<List<Path>> parts = given.stream().map(place -> real(given(place))).toList();
     List<Plugin> all = new ArrayList<>(givenPlugins(parts));
     int givenCount = all.size();
     List<Path> forAll =
         parts.stream().filter(each -> !anyOffersLog(each)).flatMap(List::stream).toList();
-    for (Path home : homes) {
-      List<Path> shared = shared(home.resolve("plugins"));
+    if (home.isPresent()) {
+      Path folder = home.get().resolve("plugins");
+      List<Path> shared = shared(folder);
       all.subList(0, givenCount).replaceAll(plugin -> borrowing(plugin, shared));
-      for (Plugin found : plugins(home.resolve("plugins"), forAll)) {
+      for (Plugin found : plugins(folder, forAll)) {
         // A given jar may also be in a directory of plugins, whose other jars it may need.
         int same = indexOfSharing(all, found);
         if (same < 0) {
@@ -100,10 +102,6 @@ final class PluginPaths {
 
   private static List<Path> joined(List<Path> first, List<Path> then) {
     return Stream.concat(first.stream(), then.stream()).distinct().toList();
-  }
-
-  static List<Path> homes() {
-    return Stream.concat(Checkout.home().stream(), Stream.of(Path.of(""))).toList();
   }
 
   private static Stream<Path> given(Path place) {

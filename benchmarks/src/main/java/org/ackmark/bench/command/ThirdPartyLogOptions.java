@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.process.Plugin;
 import org.ackmark.bench.process.PluginLoader;
@@ -32,7 +33,7 @@ public final class ThirdPartyLogOptions {
       description =
           "Also use the third-party log with this LogProvider name. The log can be your own or come"
               + " from the profile 'peers'; repeatable (default: all logs in --log-path and the"
-              + " plugins directories).")
+              + " directory plugins beside ackmark).")
   private List<String> names = new ArrayList<>();
 
   @Option(
@@ -75,7 +76,7 @@ public final class ThirdPartyLogOptions {
    * @throws UsageException if one does not exist, or Java can't use it
    */
   public static List<Plugin> plugins(List<Path> paths) {
-    return PluginPaths.of(paths, List.of());
+    return PluginPaths.of(paths, Optional.empty());
   }
 
   /**
@@ -174,7 +175,7 @@ public final class ThirdPartyLogOptions {
 
   public void load() {
     List<Plugin> all =
-        Stream.of(PluginPaths.of(sources(), PluginPaths.homes()), plugins(known))
+        Stream.of(PluginPaths.of(sources(), Checkout.home()), plugins(known))
             .flatMap(List::stream)
             .distinct()
             .toList();

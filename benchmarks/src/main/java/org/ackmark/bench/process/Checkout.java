@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.function.Predicate;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.ackmark.results.ResultsException;
@@ -30,6 +29,7 @@ public final class Checkout {
       "/META-INF/maven/org.ackmark/ackmark-benchmarks/pom.properties";
   private static final String COMMIT = "Ackmark-Commit"; // written by benchmarks/pom.xml
   private static final String CHANGED = "+changes";
+  private static final List<String> PLACES = List.of("app", "benchmarks");
   private static final Duration GIT_TIMEOUT = Duration.ofMinutes(1);
 
   private Checkout() {}
@@ -37,18 +37,23 @@ public final class Checkout {
   /** Returns the directory of the checkout; empty if the program runs outside of one. */
   public static Optional<Path> root() {
     return packedFrom() == null
-        ? above(at -> Files.exists(at.resolve("ackmark")) && Files.exists(at.resolve("pom.xml")))
+        ? home().filter(at -> Files.exists(at.resolve("pom.xml")))
         : Optional.empty();
   }
 
   /** Returns the directory of the command {@code ackmark}; empty if the program runs without it. */
   public static Optional<Path> home() {
-    return above(at -> Files.isRegularFile(at.resolve("ackmark")));
+    return homeOf(location(Checkout.class));
   }
 
-  private static Optional<Path> above(Predicate<Path> wanted) {
-    return Stream.iterate(location(Checkout.class), Objects::nonNull, Path::getParent)
-        .filter(wanted)
+  /**
+   * Code is loaded from the home, so it must hold the program as an archive or a checkout does. Any
+   * other directory above a jar, such as {@code /tmp}, may have another user's files.
+   */
+  static Optional<Path> homeOf(Path program) {
+    return Stream.iterate(program, Objects::nonNull, Path::getParent)
+        .filter(at -> Files.isRegularFile(at.resolve("ackmark")))
+        .filter(at -> PLACES.stream().map(at::resolve).anyMatch(program::startsWith))
         .findFirst();
   }
 

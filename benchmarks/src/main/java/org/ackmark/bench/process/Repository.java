@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,13 +49,24 @@ public record Repository(Path top) {
 
   /**
    * Returns the repository to which a plugin belongs: the one that holds it, or else that of the
-   * current directory unless it is Ackmark's.
+   * current directory unless it is Ackmark's. Git runs what a repository configures, so that one
+   * counts only if its owner is this user or supplies the plugin.
    */
   public static Optional<Repository> of(Plugin plugin) {
     return plugin.own().stream()
         .flatMap(place -> holding(place).stream())
         .findFirst()
-        .or(() -> current().filter(here -> !here.isAckmarks()));
+        .or(() -> current().filter(here -> !here.isAckmarks() && here.isTrustedFor(plugin)));
+  }
+
+  boolean isTrustedFor(Plugin plugin) {
+    try {
+      UserPrincipal owner = Files.getOwner(top.resolve(".git"));
+      return owner.equals(Files.getOwner(Path.of("/proc/self")))
+          || owner.equals(Files.getOwner(plugin.own().getFirst()));
+    } catch (IOException e) {
+      return false; // a run is valid without its commit
+    }
   }
 
   /** Returns whether this is the checkout from which the program runs. */

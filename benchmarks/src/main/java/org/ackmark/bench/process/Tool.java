@@ -171,6 +171,17 @@ public final class Tool {
     return "'" + String.join(" ", builder.command()) + "'";
   }
 
+  /**
+   * Returns the program of this name that is installed in such directories. It ignores relative
+   * ones, such as the empty entry that stands for the current directory.
+   */
+  public static Optional<Path> installed(String program, String searchPath) {
+    return Stream.of(searchPath.split(":", -1))
+        .filter(folder -> folder.startsWith("/"))
+        .flatMap(folder -> find(program, folder).stream())
+        .findFirst();
+  }
+
   /** Returns the directories in which a shell looks for programs, separated by colons. */
   public static String searchPath() {
     return System.getenv().getOrDefault("PATH", "/usr/bin:/bin");

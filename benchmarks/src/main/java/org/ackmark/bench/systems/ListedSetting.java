@@ -12,6 +12,7 @@ import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.Tool;
 import org.ackmark.bench.process.ToolException;
@@ -55,7 +56,8 @@ record ListedSetting(
   /** Size of the disks; PostgreSQL needs more than the smallest. */
   static final String DISK_SIZE = "256MiB";
 
-  private static final String DRIVERS = "benchmarks/drivers/";
+  private static final Pattern BUNDLED_DRIVER =
+      Pattern.compile("(?<!\\S)benchmarks/drivers/[\\w.-]+");
 
   private static final Duration VERSION_TIMEOUT = Duration.ofMinutes(2);
   private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)+[\\w.-]*");
@@ -86,12 +88,24 @@ record ListedSetting(
     return Driver.of(located(), user, promise(), Driver.UNLESS_HUNG).withOperations(operations);
   }
 
-  /** Returns the command with the full path of a driver that comes with this program. */
-  private String located() {
-    Optional<Path> home = Checkout.home();
-    return home.isEmpty() || Files.exists(Path.of(DRIVERS))
-        ? command
-        : command.replace(DRIVERS, "'" + home.get().toAbsolutePath() + "'/" + DRIVERS);
+  /**
+   * Returns the command with the full path of each driver that comes with this program. A file of
+   * that name below the current directory may be another user's.
+   */
+  String located() {
+    return BUNDLED_DRIVER
+        .matcher(command)
+        .replaceAll(it -> Matcher.quoteReplacement(located(it.group())));
+  }
+
+  private static String located(String driver) {
+    Path file =
+        Checkout.home()
+            .orElseThrow(() ->
+                new UsageException(
+                    driver + " can't be found; start the script ackmark of a checkout or archive"))
+            .resolve(driver);
+    return Files.exists(file) ? Shell.quoted(file.toString()) : driver;
   }
 
   private DriverGuarantee promise() {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.process.JavaCommand;
@@ -172,7 +173,7 @@ class ForeignLogIT {
     Files.createDirectory(home.resolve("plugins/other"));
     assertEquals(
         List.of(new Plugin(List.of(own.toRealPath()), List.of())),
-        PluginPaths.of(List.of(own), List.of(home, home, own)));
+        PluginPaths.of(List.of(own), Optional.of(home)));
   }
 
   /** Released versions had one class path for all logs. */
@@ -185,7 +186,7 @@ class ForeignLogIT {
         List.of(
             new Plugin(List.of(folder.toRealPath(), library), List.of(found)),
             new Plugin(List.of(library, found), List.of())),
-        PluginPaths.of(List.of(folder, library), List.of(home)));
+        PluginPaths.of(List.of(folder, library), Optional.of(home)));
   }
 
   @Test
@@ -197,7 +198,7 @@ class ForeignLogIT {
       Files.writeString(own.resolve(PluginPaths.SERVICE), name);
       apart.add(new Plugin(List.of(own), List.of()));
     }
-    assertEquals(apart, PluginPaths.of(List.of(), List.of(folder)));
+    assertEquals(apart, PluginPaths.of(List.of(), Optional.of(folder)));
   }
 
   @ParameterizedTest

@@ -64,6 +64,18 @@ class RepositoryIT {
   }
 
   @Test
+  void shouldNotRunGitInTheTreeOfAUserWhoSuppliesNoCode() throws IOException {
+    assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+    Path jar = Files.createFile(folder.resolve("log.jar"));
+    Plugin plugin = new Plugin(List.of(jar), List.of());
+    assertTrue(repository.isTrustedFor(plugin));
+    Files.setAttribute(team.top().resolve(".git"), "unix:uid", 54321);
+    assertFalse(repository.isTrustedFor(plugin));
+    Files.setAttribute(jar, "unix:uid", 54321);
+    assertTrue(repository.isTrustedFor(plugin));
+  }
+
+  @Test
   void shouldCheckOutSubmodulesAndLeaveTheRepositoryAsItWas() throws IOException {
     TestRepository module = TestRepository.in(folder.resolve("module"));
     module.commit("part", "old");

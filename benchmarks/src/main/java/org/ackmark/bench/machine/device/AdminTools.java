@@ -22,7 +22,7 @@ final class AdminTools {
 
   /** Returns the path of {@code program}; empty if it isn't installed. */
   static Optional<Path> find(String program) {
-    return Tool.find(program, Tool.searchPath() + ROOT_FOLDERS);
+    return Tool.installed(program, Tool.searchPath() + ROOT_FOLDERS);
   }
 
   /**

@@ -1,10 +1,8 @@
 package org.ackmark.bench.replicas.etcd;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.process.Tool;
@@ -31,12 +29,7 @@ public record EtcdProgram(Path path) {
 
   /** Returns the first program of that name in directories that are separated by colons. */
   static Optional<EtcdProgram> in(String folders) {
-    return Arrays.stream(folders.split(":", -1))
-        .filter(folder -> !folder.isEmpty())
-        .map(folder -> Path.of(folder, "etcd").toAbsolutePath())
-        .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
-        .findFirst()
-        .map(EtcdProgram::new);
+    return Tool.installed("etcd", folders).map(EtcdProgram::new);
   }
 
   /** Returns its version, such as {@code 3.4.23}. Blocks while the program runs. */
