@@ -48,7 +48,11 @@ class HarnessState {
       return given.get();
     }
     workspace = Workspace.create();
-    return byHand.apply(workspace.path().toString());
+    Assignment assignment = byHand.apply(workspace.path().toString());
+    if (assignment.log().spec().hasFiles()) {
+      Workspace.requireDisk();
+    }
+    return assignment;
   }
 
   /** An assignment without rules comes from an older build, which compares itself with this one. */

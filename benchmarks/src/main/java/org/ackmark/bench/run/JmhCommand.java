@@ -2,6 +2,7 @@ package org.ackmark.bench.run;
 
 import java.io.IOException;
 import java.util.stream.Stream;
+import org.ackmark.bench.jmh.Workspace;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import org.openjdk.jmh.Main;
 import org.openjdk.jmh.runner.NoBenchmarksException;
@@ -10,6 +11,8 @@ import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
 import picocli.CommandLine.Command;
 
 /**
@@ -40,7 +43,9 @@ public final class JmhCommand implements Runnable {
       CommandLineOptions options = new CommandLineOptions(arguments);
       if (onlyLists(options)) {
         Main.main(arguments);
-      } else if (new Runner(options).run().isEmpty()) { // JMH's own entry point would exit with 0
+      } else if (new Runner(strictInMemory(options))
+          .run()
+          .isEmpty()) { // JMH's own entry point would exit with 0
         fail("every benchmark failed; see JMH's output");
       }
     } catch (CommandLineOptionException | NoBenchmarksException | ProfilersFailedException e) {
@@ -48,6 +53,13 @@ public final class JmhCommand implements Runnable {
     } catch (RunnerException e) {
       fail(ExceptionUtils.getStackTrace(e));
     }
+  }
+
+  /** A directory in memory fails the command, even though the variant memory can run there. */
+  private static Options strictInMemory(Options options) {
+    return Workspace.isInMemory()
+        ? new OptionsBuilder().parent(options).shouldFailOnError(true).build()
+        : options;
   }
 
   private static boolean onlyLists(CommandLineOptions options) {

@@ -68,6 +68,18 @@ class JmhByHandIT {
     assertEquals(List.of(), List.of(disk.list()));
   }
 
+  @ParameterizedTest
+  @CsvSource({"sync, 1", "'memory,sync', 1", "memory, 0"})
+  void shouldNotReportTheSpeedOfMemoryAsThatOfSyncs(String variants, int code) throws Exception {
+    String line = "jmh LogBenchmark.commit$ -f 0 -wi 0 -i 1 -r 10ms -p variant=" + variants;
+    Process jmh =
+        Program.start(Map.of("JDK_JAVA_OPTIONS", "-Dackmark.dir=/dev/shm"), line.split(" "));
+    String said = Program.rest(jmh);
+
+    assertEquals(code, jmh.waitFor(), said);
+    assertEquals(code != 0, said.contains("is in memory"), said);
+  }
+
   private static List<String> workspaces() {
     return List.of(new File(".").list((_, name) -> name.startsWith("ackmark-jmh-")));
   }
