@@ -878,6 +878,11 @@ systems:
     source: conf/bk_server.conf; ServerConfiguration.java
   - text: 'journalFlushWhenQueueEmpty = false: a lone writer pays the full wait unless this is true.'
     source: bookie/Journal.java
+  traps:
+  - text: After a power cut, the journal of 4.18.2 returned an unacknowledged record with wrong bytes. Only the journal
+      was tested, without the digest that a client checks.
+    source: results/DATABASES.md
+    evidence: tried
 
 - name: Apache Pulsar
   aliases: [pulsar]
@@ -1961,8 +1966,8 @@ systems:
     source: ratis-docs configurations.md; SegmentedRaftLogWorker.java
 
 - name: H2
-  version: 2.4.240; the loss of synced commits was seen with 2.5.252, but not with 2.6.260
-  source: h2database/h2database version-2.4.240
+  version: 2.6.260 in the crash tests; the settings are described from the sources of 2.4.240
+  source: h2database/h2database version-2.4.240; results/DATABASES.md
   configure:
     in: SQL, with admin rights; WRITE_DELAY also in the database URL
     see: https://www.h2database.com/html/commands.html#set_write_delay
@@ -1974,7 +1979,7 @@ systems:
     default: true
     policy: interval
     sync: none
-    loses: {process: 'half a second, or more in a file older than 45 s', os: writeback, power: writeback}
+    loses: {process: about half a second, os: writeback, power: writeback}
     nearest: buffered
     note: Data is written every half second, and commits never sync (compaction sometimes does). The manual gives a loss
       window of just over a second, but the actual window depends on kernel write-back.
@@ -1983,19 +1988,19 @@ systems:
   - set: {WRITE_DELAY: '0'}
     policy: never
     sync: none
-    loses: {process: commits of a file older than 45 s, os: writeback, power: writeback}
+    loses: {process: none, os: writeback, power: writeback}
     nearest: buffered
+    when: with 2.6.260; see the caveat for 2.5.252
     note: 'Each commit is written, still not synced. Counted: 20 commits, 20 writes, no sync.'
     source: mvstore/tx/TransactionStore.java; org/h2/mvstore/{FileStore,RandomAccessStore,SingleFileStore}.java; strace
     evidence: tried
   - set: {WRITE_DELAY: '0', CHECKPOINT SYNC: after each commit}
     policy: per-commit
     sync: fsync
-    loses: {process: commits of a file older than 45 s, os: commits of a file older than 45 s,
-      power: commits of a file older than 45 s}
+    loses: {process: none, os: none, power: none}
+    when: with 2.6.260; see the caveat for 2.5.252
     nearest: sync-full
-    note: 'Meant to be durable. But once space in the file is reused, a copy of the file taken right after the sync may
-      lack the commit: 87 of 150 did with 2.5.252. None did in a new file, or with 2.6.260.'
+    note: Each commit is written, and the statement then syncs the file. Without SQL, call MVStore.sync() after each commit.
     source: org/h2/res/help.csv; mvstore/db/Store.java;
       results/recorded/database-failures/H2Sql.java
     evidence: tried

@@ -35,6 +35,27 @@ class RecordedFactsTest {
   }
 
   @Test
+  void shouldNotDenyAGuaranteeThatIsDocumentedAndWasKept() throws IOException {
+    assertEquals(List.of(), denied(Systems.embedded()));
+    assertEquals(List.of("H2"), denied(losing("H2", "WRITE_DELAY: '0'", "all")));
+  }
+
+  /** Returns the systems that lose nothing in the table, but have no such setting in explain. */
+  private static List<String> denied(Systems systems) {
+    return LOSSES.stream()
+        .filter(
+            loss -> loss.documented().words().equals(LossByCrash.NONE) && loss.keptAcknowledged())
+        .map(SettingLoss::system)
+        .distinct()
+        .filter(name -> systems.named(name).filter(RecordedFactsTest::alwaysLoses).isPresent())
+        .toList();
+  }
+
+  private static boolean alwaysLoses(StorageSystem system) {
+    return system.settings().stream().noneMatch(each -> each.guarantee() == Guarantee.POWER_LOSS);
+  }
+
+  @Test
   void shouldMarkEveryBundledResultAsSuch() {
     MeasuredSystems all = MeasuredSystems.in(List.of(BundledResults.FOLDER));
     all.costs().forEach(each -> assertEquals(true, each.bundled(), each.title()));
@@ -82,7 +103,7 @@ class RecordedFactsTest {
           .filter(loss -> loss.system().equals(system.name()))
           .flatMap(loss -> contradictions(system, loss))
           .forEach(found::add);
-      if (system.settings().stream().anyMatch(each -> each.guarantee() != Guarantee.NOTHING)) {
+      if (!tellsOfFindings(system)) {
         programsThatLose(system)
             .forEach(name -> found.add(system.name() + ": " + name + " loses commits"));
       }
@@ -96,12 +117,15 @@ class RecordedFactsTest {
             .filter(each -> each.isPartOf(loss.setting()) && !each.damages())
             .filter(each -> !loss.runs().stream().allMatch(run -> allows(each, run)))
             .map(each -> each.title() + " lost more");
-    boolean told =
-        system.traps().stream().anyMatch(trap -> String.valueOf(trap.source()).contains(FINDINGS));
-    return Stream.concat(
-            exceeded,
-            Stream.of("no trap tells of a finding").filter(_ -> loss.isBeyondDocumented() && !told))
+    boolean torn = loss.words().equals(SettingLoss.TORN);
+    boolean untold = (torn || loss.isBeyondDocumented()) && !tellsOfFindings(system);
+    return Stream.concat(exceeded, Stream.of("no trap tells of a finding").filter(_ -> untold))
         .map(text -> system.name() + ": " + text);
+  }
+
+  private static boolean tellsOfFindings(StorageSystem system) {
+    return system.traps().stream()
+        .anyMatch(trap -> String.valueOf(trap.source()).contains(FINDINGS));
   }
 
   private static boolean allows(DurabilitySetting setting, RunLoss run) {
@@ -116,6 +140,10 @@ class RecordedFactsTest {
   }
 
   private Systems losingNothing(String system, String set) throws IOException {
+    return losing(system, set, "none");
+  }
+
+  private Systems losing(String system, String set, String loss) throws IOException {
     String text =
         """
         systems:
@@ -129,11 +157,11 @@ class RecordedFactsTest {
             default: true
             policy: group
             sync: fsync
-            loses: {process: none, os: none, power: none}
+            loses: {process: %s, os: %<s, power: %<s}
             nearest: group
             source: none
         """
-            .formatted(system, set);
+            .formatted(system, set, loss);
     return Systems.embedded().with(Files.writeString(folder.resolve("systems.yaml"), text));
   }
 }

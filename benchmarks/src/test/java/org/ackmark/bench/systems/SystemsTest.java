@@ -113,7 +113,7 @@ class SystemsTest {
           activemq | ActiveMQ Classic is another product
           redis | aof-load-corrupt-tail-max-size
           etcd | p99 below 25 ms
-          h2 | any crash may lose commits of a file older than 45 s
+          h2 | 2.5.252 misses commits after sync()
           sqlite | the last commit; the files may be damaged beyond repair
           """)
   void shouldNotLoseAFactThatWasOnceWrong(String name, String fact) {
