@@ -16,6 +16,7 @@ import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.Verdict;
 import org.ackmark.results.watch.Conclusions;
 import org.ackmark.results.watch.FamilyColumn;
+import org.ackmark.results.watch.FileFamily.Blocks;
 import org.ackmark.results.watch.SyncMethod;
 import org.ackmark.results.watch.WatchResult;
 import org.ackmark.results.watch.WatchResult.Ending;
@@ -32,6 +33,7 @@ class HiddenRisksTest {
   private final CallAggregator ledger = new CallAggregator(Redactor.none());
   private Disk disk = new Disk("sda", "ext4", false, null, null);
   private String path = "/d/wal";
+  private Blocks blocks = Blocks.GROWING;
   private long nowNs;
 
   private WatchResult watch(String story) {
@@ -47,6 +49,11 @@ class HiddenRisksTest {
   private void step(String word) {
     switch (word) {
       case "write" -> call(Kind.WRITE, word, FILE);
+      case "overwrite" -> {
+        blocks = Blocks.OVERWRITTEN;
+        step("write");
+        blocks = Blocks.GROWING;
+      }
       case "SYNCED", "SYNC_MOUNT", "SYNC_ATTRIBUTE", "HIDDEN_FLAGS" ->
           call(Kind.WRITE, "write", FILE, Flag.valueOf(word));
       case "fsync", "msync" -> {
@@ -99,7 +106,7 @@ class HiddenRisksTest {
         new FileCall(
             kind, name, path, "/d/new", file, 0, 9, Set.of(flags), nowNs - MS, nowNs, 1, 0),
         disk,
-        null);
+        blocks);
   }
 
   @ParameterizedTest
@@ -137,6 +144,23 @@ class HiddenRisksTest {
   })
   void shouldSuspectABufferBehindATimer(String story, boolean warns) {
     String said = Conclusions.of(watch(story)).toString();
+    assertEquals(warns, said.contains("own buffer"), said);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3000, commit rename, commit, false",
+    "3000, commit, commit, true",
+    "1000, commit, commit, true",
+    "3000, overwrite fsync, commit, false",
+    "1000, overwrite fsync, commit, true",
+    "3000, overwrite fsync, fsync, true",
+    "3000, commit rename, fsync, true"
+  })
+  void shouldTellASideFileOfALogFromATimerBesideABusyFile(
+      int periodMs, String tick, String busy, boolean warns) {
+    String period = "/d/side %s /d/wal %s".formatted(tick, (busy + " 19 ").repeat(periodMs / 20));
+    String said = Conclusions.of(watch(period.repeat(4))).toString();
     assertEquals(warns, said.contains("own buffer"), said);
   }
 
