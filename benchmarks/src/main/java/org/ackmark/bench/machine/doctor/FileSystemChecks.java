@@ -102,7 +102,13 @@ final class FileSystemChecks {
   }
 
   private static Symptom discard(ExaminedMachine s) {
-    return s.mountedWith("discard")
+    if (s.mountedWith("discard=async")) {
+      return Symptom.note(
+          "deleting a file sends discard requests later, in the background",
+          "mount option discard=async is set",
+          "no sync waits for them; to rule out their effect on the device, mount with nodiscard");
+    }
+    return s.mountedWith("discard") || s.mountedWith("discard=sync")
         ? Symptom.warning(
             "deleting a file sends discard requests to the device",
             "mount option discard is set",

@@ -137,6 +137,24 @@ class ChecksTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "discard, WARNING, sends discard requests to the device",
+    "discard=sync, WARNING, sends discard requests to the device",
+    "discard=async, OK, in the background",
+    "nodiscard, OK, sends no discard requests"
+  })
+  void shouldTellDiscardsThatASyncWaitsForFromOthers(String option, Severity severity, String title)
+      throws IOException {
+    KernelFiles files = CannedTree.load("btrfs-mapper", root);
+    Path mounts = root.resolve("proc/self/mountinfo");
+    Files.writeString(mounts, Files.readString(mounts).replace("subvol=", option + ",subvol="));
+    Diagnosis diagnosis =
+        Doctor.diagnose(Subjects.of(files, "/no/such", Subjects.GOOD, Subjects.OPTIONS));
+    assertEquals(severity, finding(diagnosis, "D17").severity());
+    assertTrue(finding(diagnosis, "D17").title().endsWith(title), diagnosis.text());
+  }
+
+  @ParameterizedTest
   @CsvSource({"write through, false", "write back, true"})
   void shouldNotWarnOfAProtectedCache(String ofController, boolean warns) throws IOException {
     KernelFiles files = CannedTree.load("ext4-virtio", root);
