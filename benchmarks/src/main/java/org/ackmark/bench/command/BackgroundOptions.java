@@ -3,6 +3,7 @@ package org.ackmark.bench.command;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.ackmark.bench.input.SourceLocation;
+import org.ackmark.bench.input.Switch;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.scenario.BackgroundIo;
@@ -26,7 +27,7 @@ public final class BackgroundOptions {
   /** Returns the background I/O that was asked for; empty if none was. */
   public Optional<BackgroundIo> io() {
     return Optional.ofNullable(io)
-        .filter(text -> !text.strip().equalsIgnoreCase("off"))
+        .filter(text -> !Switch.isOff(text.strip()))
         .map(text -> BackgroundIo.read(new Scalar(SourceLocation.of(IO), text)));
   }
 

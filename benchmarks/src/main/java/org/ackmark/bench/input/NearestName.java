@@ -32,6 +32,7 @@ public final class NearestName {
     }
     int slips = Math.max(1, name.length() / LETTERS_PER_SLIP);
     return valid.stream()
+        .filter(v -> !mayBeOpposite(name, v))
         .min(nearestTo(name))
         .filter(v -> distance(lower(name), lower(v)) <= slips)
         .filter(v -> name.length() > 1 || lower(name).equals(lower(v))) // one letter resembles any
@@ -64,6 +65,12 @@ public final class NearestName {
       }
     }
     return cost[a.length()][b.length()];
+  }
+
+  /** One slip turns "on" into "no", and "of" is as near to "on" as to "off". */
+  private static boolean mayBeOpposite(String name, String valid) {
+    List<String> synonyms = Switch.synonyms(valid);
+    return valid.length() == 2 && !synonyms.isEmpty() && !synonyms.contains(lower(name));
   }
 
   /** Punctuation counts for less than letters and digits: p999 is nearer to p99.9 than to p99. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Parses and validates one configuration value. An invalid value causes an {@link
@@ -50,7 +51,7 @@ public interface Rule<T> {
 
   /** Also accepts {@code off}, which is 0. */
   static Rule<Long> orOff(Rule<Long> rule) {
-    return text -> text.equalsIgnoreCase("off") ? Long.valueOf(0) : rule.read(text);
+    return text -> Switch.isOff(text) ? Long.valueOf(0) : rule.read(text);
   }
 
   /** Accepts the name of a constant, such as {@code zero-filled}. */
@@ -63,18 +64,22 @@ public interface Rule<T> {
     return choice(constants, Label::of);
   }
 
-  /** Accepts the label of one of the given values. Lowercase labels match case-insensitively. */
+  /**
+   * Accepts the label of one of the given values. Lowercase labels match case-insensitively, and
+   * each word of a {@link Switch} matches its synonyms.
+   */
   static <T> Rule<T> choice(Collection<T> things, Function<T, String> label) {
     Map<String, T> byLabel = new LinkedHashMap<>();
     things.forEach(thing -> byLabel.put(label.apply(thing), thing));
-    return text -> {
-      String name = byLabel.containsKey(text) ? text : text.toLowerCase(Locale.ROOT);
-      if (!byLabel.containsKey(name)) {
-        throw new IllegalArgumentException(
-            "can't be '" + text + "'; " + NearestName.hint(text, List.copyOf(byLabel.keySet())));
-      }
-      return byLabel.get(name);
-    };
+    return text ->
+        Stream.concat(
+                Stream.of(text, text.toLowerCase(Locale.ROOT)), Switch.synonyms(text).stream())
+            .filter(byLabel::containsKey)
+            .findFirst()
+            .map(byLabel::get)
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "can't be '" + text + "'; " + NearestName.hint(text, byLabel.keySet())));
   }
 
   /** Returns a rule that converts what this one accepts. */

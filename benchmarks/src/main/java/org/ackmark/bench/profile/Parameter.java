@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.Switch;
 import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Bursts;
@@ -194,7 +195,7 @@ public record Parameter<T>(
 
   private static List<BackgroundIo> background(Fields fields, String key) {
     return fields.requiredItems(key).stream()
-        .filter(item -> !(item instanceof Scalar word && word.text().equalsIgnoreCase("off")))
+        .filter(item -> !(item instanceof Scalar word && Switch.isOff(word.text())))
         .map(BackgroundIo::read)
         .distinct()
         .toList();

@@ -6,6 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.Rule;
+import org.ackmark.bench.input.Switch;
 import org.ackmark.quorum.register.Hedging;
 
 /**
@@ -28,7 +29,7 @@ public record Hedge(int percent, long delayNs) {
    * @throws IllegalArgumentException if the text is neither
    */
   public static Optional<Hedge> parse(String text) {
-    if (text.equals("off")) {
+    if (Switch.isOff(text)) {
       return Optional.empty();
     }
     Matcher percentile = PERCENTILE.matcher(text);
