@@ -56,7 +56,7 @@ public record Replication(
   /** The name of the setting for the limit of each link; absent if there is none. */
   public static final String BANDWIDTH = "linkBytesPerSecond";
 
-  /** The default placement: all replicas in one process. */
+  /** The placement of a point that names none: one process, without TCP. */
   public static final String ONE_PROCESS = "one-process";
 
   /** The names of the settings in which replicated points of the same work differ. */

@@ -2,7 +2,7 @@ package org.ackmark.bench.command;
 
 import picocli.CommandLine.Option;
 
-/** The option that puts TCP between replicas in one process. */
+/** The option that names the default placement: replicas in one process, connected by TCP. */
 public final class LoopbackOption {
 
   static final String NAME = "--loopback";
@@ -10,7 +10,7 @@ public final class LoopbackOption {
   @Option(
       names = NAME,
       description =
-          "Keep the replicas in one process, but connect them by TCP, as run tradeoffs does.")
+          "Run the replicas in one process, connected by TCP over loopback (the default).")
   private boolean given;
 
   /** Returns whether it was given, and refuses it beside an option that places the replicas. */

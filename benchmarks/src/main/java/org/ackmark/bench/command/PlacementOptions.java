@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.Quantity;
+import org.ackmark.bench.input.Switch;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.replicas.HostSource;
@@ -71,7 +72,7 @@ public final class PlacementOptions {
     return source().hosts();
   }
 
-  /** Returns where the replicas run; in this process if no option says otherwise. */
+  /** Returns where the replicas run; {@link Placement#DEFAULT} if no option says otherwise. */
   public Placement placement() {
     if (Stream.of(processes != null, namespaces != null, hosts.given()).filter(it -> it).count()
         > 1) {
@@ -85,7 +86,7 @@ public final class PlacementOptions {
     if (namespaces != null) {
       return Placement.NAMESPACES;
     }
-    return hosts.given() ? Placement.HOSTS : Placement.ONE_PROCESS;
+    return hosts.given() ? Placement.HOSTS : Placement.DEFAULT;
   }
 
   /** Returns the number of replicas; empty if no option sets it. */
@@ -143,7 +144,7 @@ public final class PlacementOptions {
 
   private static Link link(String bandwidth, String delay) {
     return new Link(
-        bandwidth == null || bandwidth.equals("off")
+        bandwidth == null || Switch.isOff(bandwidth)
             ? 0
             : OptionValues.quantity(
                 "--bandwidth", bandwidth, Quantity::bytesPerSecond, "1KiB/s", "1TiB/s"),
@@ -152,24 +153,21 @@ public final class PlacementOptions {
   }
 
   /**
-   * Returns a copy of the replication whose replicas run where the options say.
+   * Returns a copy of the replication with the links of the options. Fails if they place its
+   * replicas elsewhere.
    *
    * @param words the option that asks for the replication, for error messages
    */
   public Replication placed(Replication asked, String words) {
     require(asked.quorum().n(), words);
-    Placement placement = placement() == Placement.ONE_PROCESS ? asked.placement() : placement();
-    if (asked.placement() != Placement.ONE_PROCESS && asked.placement() != placement) {
+    Placement placement = placement();
+    if (placement != Placement.DEFAULT && asked.placement() != placement) {
       throw new UsageException(
           "%s and %s specify conflicting replica placements; use only one of them"
               .formatted(words, hosts.given() ? hosts.name() : "--" + placement.label()));
     }
-    if (placement == Placement.ONE_PROCESS && link().emulated()) {
-      throw new UsageException(
-          "--delay works only between processes: add --processes " + asked.quorum().n());
-    }
     try {
-      Replication placed = asked.with().placement(placement).link(link()).build();
+      Replication placed = asked.withLink(link());
       ReplicaHosts.require(Optional.of(placed), hosts());
       return placed;
     } catch (IllegalArgumentException e) {

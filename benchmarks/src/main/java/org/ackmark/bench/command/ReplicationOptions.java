@@ -52,7 +52,8 @@ public final class ReplicationOptions {
       split = ",",
       description =
           "When a replica acknowledges a write: received, written, synced, or own for when the"
-              + " unreplicated log would; repeatable.")
+              + " unreplicated log would; repeatable (default: own, unless the profile sets"
+              + " levels).")
   List<String> levels;
 
   @Option(
@@ -182,22 +183,20 @@ public final class ReplicationOptions {
 
   /** The file names no hosts or links, so its placement can't be applied, only pointed out. */
   private void notePlacement(Replication tuned, TypedOptions typed) {
-    String options =
+    String add = "to place them as they were tuned, add ";
+    String advice =
         switch (tuned.placement()) {
-          case ONE_PROCESS -> "";
-          case LOOPBACK -> LoopbackOption.NAME;
-          case PROCESSES -> "--processes or --zones";
-          case NAMESPACES -> "--namespaces";
-          case HOSTS -> "--ssh or --hosts";
+          case ONE_PROCESS -> "they were tuned without TCP, so repeat ackmark tune";
+          case LOOPBACK -> "";
+          case PROCESSES -> add + "--processes or --zones";
+          case NAMESPACES -> add + "--namespaces";
+          case HOSTS -> add + "--ssh or --hosts";
         };
     boolean placed =
         places.replicas().isPresent() || typed.first("--zones", LoopbackOption.NAME).isPresent();
-    if (!options.isEmpty() && tuned.quorum().n() > 1 && !placed && !placementNoted) {
+    if (!advice.isEmpty() && tuned.quorum().n() > 1 && !placed && !placementNoted) {
       placementNoted = true;
-      typed.note(
-          "--tuned sets the quorum, but not where the replicas run: to place them as they were"
-              + " tuned, add "
-              + options);
+      typed.note("--tuned sets the quorum, but not where the replicas run: " + advice);
     }
   }
 

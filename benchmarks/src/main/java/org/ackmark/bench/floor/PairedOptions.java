@@ -2,9 +2,7 @@ package org.ackmark.bench.floor;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.Terminal;
@@ -30,8 +28,6 @@ import picocli.CommandLine.Option;
  */
 final class PairedOptions {
   private static final long SLICE_NS = 300_000_000;
-  private static final Set<Placement> FLOORED =
-      EnumSet.of(Placement.PROCESSES, Placement.NAMESPACES);
   private static final int MIN_PAIRS = 4; // fewer pairs give no useful quartiles
   private static final int MAX_COUNT = 10_000; // of writers, and of pairs
   private static final long MAX_GROUP_BYTES = 16L << 20;
@@ -114,15 +110,16 @@ final class PairedOptions {
   }
 
   private static Replication floored(String label) {
-    return Replication.labelled(label)
+    return Replication.parse(label, Placement.DEFAULT)
         .filter(each -> each.protocol() == Protocol.LOG && each.quorum().n() > 1)
-        .filter(each -> FLOORED.contains(each.placement()))
+        .filter(each ->
+            each.placement() != Placement.ONE_PROCESS && each.placement() != Placement.HOSTS)
         .orElseThrow(() ->
             new IllegalArgumentException(
                 label
                     + ": probe supports only protocol log (Ackmark's own), and needs at least 2"
-                    + " replicas in separate processes or namespaces; for example, use"
-                    + " log-3-2-2-synced-processes"));
+                    + " replicas on this machine, connected by TCP; for example, use"
+                    + " log-3-2-2-synced"));
   }
 
   ProbeEstimate estimate(PairedLoad load) {

@@ -125,7 +125,7 @@ public class TradeoffBenchmark extends HarnessState {
     String replication =
         copies.equals("alone")
             ? Replication.NONE
-            : copies.replaceAll("(.)of(.)", "log-$2-$1-$1-" + level + "-loopback");
+            : copies.replaceAll("(.)of(.)", "log-$2-$1-$1-" + level);
     Assignment row =
         assignment(
             it -> Assignment.byHand(variant, replication, it, VALUE_BYTES, IN_FLIGHT, KEYS, 0, 0));

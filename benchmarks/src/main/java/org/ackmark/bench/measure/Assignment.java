@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.Breakdown;
@@ -79,7 +80,7 @@ public record Assignment(
                 .orElseThrow(() ->
                     new IllegalArgumentException(
                         "variant=" + variant + ", must be one of " + Variant.labels())));
-    Replication replicated = Replication.labelled(replication).orElse(null);
+    Replication replicated = Replication.parse(replication, Placement.DEFAULT).orElse(null);
     MeasuredLog log =
         new MeasuredLog(options, null, directory, recordBytes, replicated, null, null, null);
     return ofCommits(log, writers)

@@ -54,11 +54,11 @@ public record ReplicationReader(Fields fields) {
     List<Level> levels =
         ownLevel()
             ? List.of(Level.SYNCED)
-            : fields.many("level", Rule.constant(Level.class), List.of(Level.SYNCED));
+            : fields.many("level", Rule.constant(Level.class), List.of());
     List<Fault> faults = fields.many("fault", Rule.constant(Fault.class), List.of(Fault.NONE));
     ZoneKeys zones = ZoneKeys.read(fields);
     List<Link> links = links();
-    List<Placement> placements = placements(zones, faults, links);
+    List<Placement> placements = placements(zones, faults);
     List<Optional<Hedge>> hedges = fields.many("hedging", Hedge::parse, AT_ONCE);
 
     if (fields.node(QUORUM).isEmpty()) {
@@ -152,10 +152,14 @@ public record ReplicationReader(Fields fields) {
     return fields.one(ALONE, Rule.choice(List.of(true, false), on -> on ? "on" : "off"), false);
   }
 
-  /** Returns whether each variant replaces the level of the replications with its own. */
+  /**
+   * Returns whether each variant replaces the level of the replications with its own, the default.
+   */
   boolean ownLevel() {
-    return fields.node("level").orElse(null) instanceof YamlNode.Scalar level
-        && level.text().equalsIgnoreCase(OWN);
+    return fields
+        .node("level")
+        .map(it -> it instanceof YamlNode.Scalar level && level.text().equalsIgnoreCase(OWN))
+        .orElse(true);
   }
 
   /** Returns the replication with each kind of hedging, or once if its reads can't be hedged. */
@@ -227,21 +231,14 @@ public record ReplicationReader(Fields fields) {
     }
   }
 
-  /**
-   * Unless the user has placed the replicas, a fault brings processes, and a delay brings sockets.
-   */
-  private List<Placement> placements(ZoneKeys zones, List<Fault> faults, List<Link> links) {
+  /** Unless the user has placed the replicas, a fault brings processes. */
+  private List<Placement> placements(ZoneKeys zones, List<Fault> faults) {
     List<Placement> given =
         fields.many("placement", Rule.constant(Placement.class), List.of(zones.placement()));
-    if (fields.node("placement").filter(it -> !ProfileSource.isBuiltIn(it.place())).isPresent()) {
-      return given;
-    }
-    boolean oneProcess = given.contains(Placement.ONE_PROCESS);
-    if (!faults.equals(List.of(Fault.NONE)) && (oneProcess || given.contains(Placement.LOOPBACK))) {
-      return List.of(Placement.PROCESSES);
-    }
-    return oneProcess && links.stream().anyMatch(Link::emulated)
-        ? List.of(Placement.LOOPBACK)
+    boolean placed =
+        fields.node("placement").filter(it -> !ProfileSource.isBuiltIn(it.place())).isPresent();
+    return !placed && !faults.equals(List.of(Fault.NONE)) && given.contains(Placement.DEFAULT)
+        ? List.of(Placement.PROCESSES)
         : given;
   }
 

@@ -77,7 +77,8 @@ record WorkloadReader(
             "threadKind", Rule.constant(benchmark.threadKinds()), List.of(ThreadKind.PLATFORM)),
         values,
         replications,
-        ownLevel,
+        // A profile whose logs all sync keeps the hash that it has with the level 'synced'.
+        ownLevel && (fields.given().contains("level") || !allSync(run)),
         List.of(BackgroundPlace.BESIDE),
         fields.one("thirdParty", Rule.choice(List.of(true, false), on -> on ? "on" : "off"), true));
   }
@@ -137,6 +138,12 @@ record WorkloadReader(
     return Rule.choice(
         Stream.concat(here.stream(), Variant.labels().stream()).distinct().toList(),
         label -> label);
+  }
+
+  private boolean allSync(List<String> run) {
+    return variants.stream()
+        .filter(it -> run.contains(it.label()) && it.log().provider().isEmpty())
+        .allMatch(it -> it.log().level() == Level.SYNCED);
   }
 
   private boolean isWithoutFiles(String label) {

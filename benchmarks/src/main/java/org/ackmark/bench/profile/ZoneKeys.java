@@ -44,7 +44,7 @@ record ZoneKeys(List<Zones> networks, List<String> leaders, boolean outages) {
 
   /** Returns where the replicas run unless the workload says it. */
   Placement placement() {
-    return networks.isEmpty() ? Placement.ONE_PROCESS : networks.getFirst().placement();
+    return networks.isEmpty() ? Placement.DEFAULT : networks.getFirst().placement();
   }
 
   /**

@@ -3,6 +3,7 @@ package org.ackmark.bench.quorum;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Objects;
 import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.EngineOption;
@@ -110,7 +111,8 @@ final class CheckCommand extends AckmarkCommand {
       names = "--leader-changes",
       description =
           "Number of leader failovers during the test (default: 10); 0 for none. Applies only to a"
-              + " replicated log whose replicas all run in this process.")
+              + " replicated log whose replicas all run in this process, and connects them by"
+              + " queues instead of TCP.")
   private Integer leaderChanges;
 
   @Option(names = "--seed", description = "Seed for the clients' random choices.")
@@ -268,8 +270,13 @@ final class CheckCommand extends AckmarkCommand {
 
   private Replication replication() {
     String label = replication == null ? defaultReplication() : replication;
+    boolean failsOver = // a failover cuts the leader off, which only the queues can do
+        label.startsWith(Protocol.LOG.label())
+            && places.placement() == Placement.DEFAULT
+            && !Objects.equals(leaderChanges, 0);
+    Placement unnamed = failsOver ? Placement.ONE_PROCESS : places.placement();
     Replication asked =
-        OptionValues.read("--replication", label, Replication::labelled)
+        OptionValues.read("--replication", label, it -> Replication.parse(it, unnamed))
             .orElseThrow(() -> new UsageException("--replication none: there is nothing to check"));
     if (engine.protocol().filter(named -> named != asked.protocol()).isPresent()) {
       throw new UsageException(

@@ -17,7 +17,6 @@ import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Link;
-import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.SessionOptions;
@@ -159,7 +158,7 @@ final class StaleCommand extends ResultCommand {
     Quorum asked = OptionValues.read("--quorum", numbers, Replication.Numbers::parse).at(level);
     return places.placed(
         new Replication(
-            Protocol.LWW, asked, Placement.ONE_PROCESS, Link.PLAIN, Fault.NONE, null, null),
+            Protocol.LWW, asked, places.placement(), Link.PLAIN, Fault.NONE, null, null),
         (quorum == null ? "the quorum " : "--quorum ") + numbers);
   }
 

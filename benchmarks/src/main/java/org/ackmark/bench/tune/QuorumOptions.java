@@ -94,11 +94,7 @@ final class QuorumOptions {
           "--quorum %s: in zones, tune takes one quorum; ackmark load compares several"
               .formatted(asked));
     }
-    Placement placement =
-        loopback.applies(typed)
-                || (places.placement() == Placement.ONE_PROCESS && places.link().emulated())
-            ? Placement.LOOPBACK
-            : places.placement();
+    Placement placement = loopback.applies(typed) ? Placement.LOOPBACK : places.placement();
     ReplicaTerms terms =
         OptionValues.read(
                 QUORUM,

@@ -49,15 +49,12 @@ final class UsageText {
             .withValuesOf(new TypedCommand(words), PLACEMENT.toArray(String[]::new));
     text.paragraph("To measure it again, add any other options of your load, such as --dir, to:")
         .line(
-            "    %sackmark load --rate %s/s %s%s%s \\"
+            "    %sackmark load --rate %s/s %s%s \\"
                 .formatted(
                     typed.sets("--namespaces") ? "sudo " : "",
                     best.ratePerSecond(),
                     records(run),
-                    result.storeKeys() != null ? " --store" : "",
-                    run.profile().path("placement").asString("").equals("loopback")
-                        ? " --loopback"
-                        : ""));
+                    result.storeKeys() != null ? " --store" : ""));
     replicas
         .filter(_ -> best.replication() != null)
         .map(terms -> String.join(" ", placement(typed, terms, quorum(best))))

@@ -14,6 +14,5 @@ workloads:
     recordBytes: 1KiB
     protocol: log
     quorum: [3/2/2, 3/1/3]
-    level: synced
     placement: processes
     fault: [slow, down, back]

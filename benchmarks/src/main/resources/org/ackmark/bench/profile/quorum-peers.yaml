@@ -13,5 +13,4 @@ workloads:
     keys: 2000
     protocol: [log, ratis, etcd]
     quorum: 3/2/2
-    level: synced
     placement: processes

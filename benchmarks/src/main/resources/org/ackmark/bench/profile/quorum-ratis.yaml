@@ -14,7 +14,6 @@ workloads:
     keys: 2000
     protocol: [log, ratis]
     quorum: [1/1/1, 3/2/2, 5/3/3]
-    level: synced # of the log
     sync: [forced, async-flush, unsafe-flush, in-memory] # for Ratis; implies the level; in-memory needs several replicas
   - benchmark: store-get
     threadKind: virtual

@@ -15,6 +15,5 @@ workloads:
     recordBytes: 1KiB
     protocol: log
     quorum: 3/2/2
-    level: synced
     zones: three-zones
     failures: zone

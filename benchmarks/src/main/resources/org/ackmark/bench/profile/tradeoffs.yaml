@@ -16,7 +16,6 @@ workloads:
     alone: on
     quorum: [3/2/2, 5/3/3]
     level: own
-    placement: loopback
   - benchmark: store-put
     threadKind: callbacks
     writers: 64
@@ -25,4 +24,3 @@ workloads:
     alone: on
     quorum: [3/2/2, 5/3/3]
     level: own
-    placement: loopback

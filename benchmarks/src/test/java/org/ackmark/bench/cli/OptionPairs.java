@@ -121,7 +121,8 @@ final class OptionPairs {
     boolean later =
         sample.remark.equals("later")
             && (sample.needs.isEmpty() || !Collections.disjoint(names, sample.needs));
-    boolean implied = !Collections.disjoint(names, words(sample.remark));
+    boolean implied =
+        sample.remark.equals("usual") || !Collections.disjoint(names, words(sample.remark));
     boolean named =
         with.notes.contains("Note: " + String.join(" ", typed(name)) + " has no effect: ");
 

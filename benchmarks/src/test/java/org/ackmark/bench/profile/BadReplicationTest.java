@@ -51,7 +51,7 @@ class BadReplicationTest {
                 + "workloads: [{benchmark: store-put, quorum: 3/2/2, protocol: ratis, placement:"
                 + " hosts}]\n",
             "2:36: 'quorum' has placement 'hosts', but replicas of protocol 'ratis' do not"
-                + " authenticate each other, so they must run on one machine: use one-process or"
+                + " authenticate each other, so they must run on one machine: use loopback or"
                 + " processes"),
         Refusals.of(
             "a disk of Ratis' that is slowed",
@@ -125,7 +125,7 @@ class BadReplicationTest {
             "3:29: 'label' must not be the name of another variant, but is 'ratis'"),
         Refusals.of(
             "a level that memory never gets to",
-            "variants: [memory]\nworkloads: [{benchmark: commit, quorum: 3/2/2}]\n",
+            "variants: [memory]\nworkloads: [{benchmark: commit, quorum: 3/2/2, level: synced}]\n",
             "2:33: variant 'memory' has no files, so it can't acknowledge at level 'synced'; choose"
                 + " another variant or level"),
         Refusals.of(

@@ -56,7 +56,7 @@ class EmbeddedProfileTest {
   @CsvSource({
     "smoke, 14, 45, 3",
     "quick, 32, 150, 92",
-    "quorum, 72, 230, 210",
+    "quorum, 60, 220, 175",
     "quorum-peers, 3, 270, 50",
     "quorum-ratis, 16, 2100, 185",
     "quorum-zones, 24, 115, 24",

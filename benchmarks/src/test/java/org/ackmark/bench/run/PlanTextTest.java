@@ -35,9 +35,6 @@ class PlanTextTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--variant group,async --quorum 3 | replicas of async will sync | true",
-        "--variant group,async --quorum 3 --level own | will sync | false",
-        "tradeoffs --variant async --quorum 3 | will sync | false",
         "--variant async -p async.interval=10ms,5s | longer than a measurement | true",
         "--variant async -p async.interval=10ms,1s | longer than a measurement | false"
       })
@@ -45,6 +42,24 @@ class PlanTextTest {
     Invocation dry = dry(options);
     assertTrue(dry.out().contains("observations"), dry.err());
     assertEquals(said, dry.out().contains(words), dry.out());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--quorum 3, written-loopback",
+    "smoke --quorum 3, written-loopback",
+    "tradeoffs --quorum 3, written-loopback",
+    "--quorum 3 --loopback, written-loopback",
+    "--quorum 3 --fault down, written-processes",
+    "--zones rack, written-processes",
+    "--quorum 3 --level synced, synced-loopback",
+    "--quorum 3 -p workloads.placement=one-process, written"
+  })
+  void shouldNotGiveReplicasQueuesOrSyncsUnasked(String options, String label) {
+    String plan = dry("--variant async " + options).out();
+    assertTrue(plan.contains("log-3-2-2-" + label), plan);
+    assertEquals(label.endsWith("loopback"), plan.contains("-loopback"), plan);
+    assertEquals(label.startsWith("synced"), plan.contains("log-3-2-2-synced"), plan);
   }
 
   @ParameterizedTest

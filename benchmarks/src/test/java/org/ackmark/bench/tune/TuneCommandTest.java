@@ -107,7 +107,7 @@ class TuneCommandTest {
             folder.resolve("tuned.yaml"), "# replication: log-3-2-2-received\nvariant: async\n");
     assertEquals(Variant.ASYNC, WalOptions.read(file).variant());
     JsonNode load = dryRun("load", "--rate", "1k/s", "--tuned", file.toString());
-    assertEquals("log-3-2-2-received", load.get("replications").get(0).stringValue());
+    assertEquals("log-3-2-2-received-loopback", load.get("replications").get(0).stringValue());
     Invocation both =
         Invocation.of("load", "--tuned", file.toString(), "--quorum", "3/2/2", "--dry-run");
     assertTrue(both.err().contains("omit --quorum"), both.err());
@@ -124,7 +124,8 @@ class TuneCommandTest {
     "load --rate 1k/s --processes 3, log-3-2-2-synced-processes, 0",
     "load --rate 1k/s --zones rack, log-3-2-2-synced-processes, 0",
     "load --rate 1k/s --loopback, log-3-2-2-synced-loopback, 0",
-    "load --rate 1k/s, log-3-2-2-synced, 0"
+    "load --rate 1k/s, log-3-2-2-synced-loopback, 0",
+    "load --rate 1k/s, log-3-2-2-synced, 1"
   })
   void shouldNotDropTheTunedPlacementInSilence(String command, String label, int notes)
       throws IOException {

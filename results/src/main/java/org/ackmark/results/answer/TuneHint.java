@@ -124,11 +124,6 @@ final class TuneHint {
                 "--quorum "
                     + points.map(TuneHint::quorum).distinct().collect(Collectors.joining(","))));
     parts.addAll(carried(typed, OF_REPLICAS));
-    if (!zoned
-        && carried(typed, OF_REPLICAS).isEmpty()
-        && Replication.of(last).filter(on -> on.placement().equals("loopback")).isPresent()) {
-      parts.add("--loopback");
-    }
     List<String> zones = typed.values("--zones");
     if (!zones.isEmpty()) {
       String network = zones.getLast().substring(zones.getLast().lastIndexOf(',') + 1);

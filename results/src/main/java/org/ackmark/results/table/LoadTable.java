@@ -202,9 +202,14 @@ public record LoadTable(List<Observation> trials) {
       text.beside(
           "  ", "syncs are counted on all replicas; slow commits are explained only on the leader");
     }
-    if (replicated.stream().anyMatch(it -> it.params().value(Replication.PLACEMENT).isEmpty())) {
+    List<String> placements =
+        replicated.stream().map(it -> Replication.of(it).orElseThrow().placement()).toList();
+    boolean queues = placements.contains(Replication.ONE_PROCESS);
+    if (queues || placements.contains("loopback")) {
       text.beside(
-          "  ", "the replicas share one JVM and disk, without TCP; see --processes and --ssh");
+          "  ",
+          "the replicas share one JVM and disk%s; see --processes and --ssh"
+              .formatted(queues ? ", without TCP" : ""));
     }
     long repeated = trials.stream().mapToLong(it -> count(it, REPEATED)).sum();
     if (repeated > 0) {

@@ -197,8 +197,7 @@ class ChoicesTest {
     assertTrue(
         TuneHint.command(Samples.run(), rows.getFirst(), rows)
             .orElseThrow()
-            .endsWith("--quorum 1,3/1/3 --loopback"),
-        "the table's replicas use TCP");
+            .endsWith("--quorum 1,3/1/3"));
     assertEquals(
         Optional.of(
             "ackmark tune --slo 'p99<20ms' --rate 2k/s --lose nothing --store --record-bytes 1KiB"

@@ -7,7 +7,7 @@ import org.ackmark.bench.input.Label;
  * namespaces, or on separate hosts.
  */
 public enum Placement implements Label {
-  /** All in the writing process, connected by queues. */
+  /** All in the writing process, connected by queues, which leaves out the cost of sockets. */
   ONE_PROCESS,
   /**
    * All in the writing process, which compiles their code only once, connected by TCP over
@@ -23,4 +23,7 @@ public enum Placement implements Label {
   NAMESPACES,
   /** All but the first are nodes that were started separately, on other hosts or on this one. */
   HOSTS;
+
+  /** Where replicas run in every command, unless the user places them. */
+  public static final Placement DEFAULT = LOOPBACK;
 }

@@ -83,7 +83,7 @@ public record Replication(
     }
     if (link.emulated() && placement == Placement.ONE_PROCESS) {
       throw new IllegalArgumentException(
-          "network delay or message loss, but replicas in one process have no network links");
+          "network delay or message loss, but the placement 'one-process' has no network links");
     }
     if ((protocol == Protocol.RATIS) != (ratis != null)) {
       throw new IllegalArgumentException("ratis=" + ratis + " with protocol=" + protocol);
@@ -131,7 +131,7 @@ public record Replication(
       throw new IllegalArgumentException(
           "placement '%s', but replicas of protocol 'ratis' do not authenticate each other, so they"
                   .formatted(placement.label())
-              + " must run on one machine: use one-process or processes");
+              + " must run on one machine: use loopback or processes");
     }
     if (link.emulated()) {
       throw new IllegalArgumentException(
@@ -270,9 +270,18 @@ public record Replication(
 
   /**
    * Returns the replication with that {@link #label}, with unchanged links and without a fault;
-   * empty for {@link #NONE}.
+   * empty for {@link #NONE}. For a name that a user typed, see {@link #parse}.
    */
   public static Optional<Replication> labelled(String label) {
+    return parse(label, Placement.ONE_PROCESS);
+  }
+
+  /**
+   * Like {@link #labelled}, but a name without a placement gets the given one.
+   *
+   * @throws IllegalArgumentException if the name is invalid
+   */
+  public static Optional<Replication> parse(String label, Placement unnamed) {
     if (label.equals(NONE)) {
       return Optional.empty();
     }
@@ -288,7 +297,7 @@ public record Replication(
     Level level = constant(Level.values(), matcher.group(5));
     String numbers = String.join("/", matcher.group(2), matcher.group(3), matcher.group(4));
     Quorum quorum = Numbers.parse(numbers).at(level);
-    Placement usual = protocol == Protocol.ETCD ? Placement.PROCESSES : Placement.ONE_PROCESS;
+    Placement usual = protocol == Protocol.ETCD ? Placement.PROCESSES : unnamed;
     Placement placement =
         matcher.group(9) == null ? usual : constant(Placement.values(), matcher.group(9));
     Hedge hedge = Optional.ofNullable(matcher.group(8)).flatMap(Hedge::parse).orElse(null);
