@@ -1,5 +1,6 @@
 package org.ackmark.results;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,15 @@ public final class OlderFiles {
    */
   public static String[] reasonAndRemedy(String text) {
     return text.split("(?s); (?!.*; )", 2);
+  }
+
+  /** Returns the failure of a log that a warning of a crash test describes; empty for any other. */
+  public static Optional<String> counterexample(String warning, String log, String fileSystem) {
+    String where = "%s on %s: ".formatted(log, fileSystem);
+    return Stream.of("a device with FUA", "a crash while the log is first created")
+        .filter(start -> warning.startsWith(where + start))
+        .findFirst()
+        .map(_ -> warning.substring(where.length()));
   }
 
   /** Rewords the gate's pass of a guarantee if it had no power cut; empty for any other verdict. */

@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
           + " power loss on real file systems."
     },
     exitCodeList = {
-      "0:passed; with --states below 30, nothing failed",
+      "0:passed",
       "3:inconclusive: evidence is missing, and the first sentence says which",
       "4:with --cost, the machine failed the checks of 'ackmark doctor'",
       "6:a guarantee was violated, or a check failed",
@@ -128,7 +128,7 @@ public final class CrashCommand extends RecordingCommand {
       names = "--states",
       description =
           "Minimum number of crashes to test for each log and each kind of crash. The test then has"
-              + " no time limit.")
+              + " no time limit. A pass needs 30, and a program always gets that many.")
   private Long states;
 
   @Option(
@@ -192,7 +192,7 @@ public final class CrashCommand extends RecordingCommand {
             ? JsonText.pretty(result)
             : LossTable.document(result, verbose).render(terminal.style()));
     printWhere(ended.results(), ended.status(), NAME);
-    ExitCode code = code(options.answer(result, ended.status()), options.asksForFewStates());
+    ExitCode code = code(options.answer(result, ended.status()));
     boolean worthAReport =
         !result.costs().isEmpty() || code == ExitCode.DATA_LOST || !result.failures().isEmpty();
     return worthAReport ? report(ended.results(), code) : code;
@@ -214,14 +214,12 @@ public final class CrashCommand extends RecordingCommand {
     }
   }
 
-  static ExitCode code(CrashAnswer answer, boolean fewStatesAsked) {
+  static ExitCode code(CrashAnswer answer) {
     Verdict verdict = answer.verdict();
     if (!answer.complete() && !(verdict instanceof Verdict.Failed)) {
       return ExitCode.INTERRUPTED;
     }
-    return fewStatesAsked && answer.lacksOnlyStates()
-        ? ExitCode.OK
-        : ExitCode.of(verdict, ExitCode.DATA_LOST);
+    return  ExitCode.of(verdict, ExitCode.DATA_LOST);
   }
 
   /** Returns the options, after naming those that have no effect. */

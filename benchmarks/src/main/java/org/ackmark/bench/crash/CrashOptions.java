@@ -56,10 +56,7 @@ record CrashOptions(
     return new CrashAnswer(result, classes, status == RunStatus.COMPLETE);
   }
 
-  /** Returns whether the user asked for fewer states than a verdict needs. */
-  boolean asksForFewStates() {
-    return states.filter(count -> count < CrashOutcome.MIN_STATES).isPresent();
-  }
+  
 
   List<? extends Lab.Subject> anySubjects() {
     return driver.isPresent() ? List.of(driver.get()) : subjects;
@@ -71,8 +68,10 @@ record CrashOptions(
    */
   StateBudget budget(CrashClass crashClass) {
     int logs = Math.max(1, subjects.size());
+    // The crashes between its calls, which a program always gets, are most of what a pass needs.
+    long least = driver.isPresent() ? CrashOutcome.MIN_STATES : 1;
     return timeNs.isPresent()
         ? CrashExtent.QUICK.budget(crashClass, logs).forAVerdict()
-        : states.map(StateBudget::ofStates).orElseGet(() -> extent.budget(crashClass, logs));
+        : states.map(count -> StateBudget.ofStates(Math.max(least, count))).orElseGet(() -> extent.budget(crashClass, logs));
   }
 }

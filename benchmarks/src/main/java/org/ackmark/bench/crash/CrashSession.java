@@ -34,7 +34,7 @@ import org.ackmark.results.files.StoredRun;
 final class CrashSession implements Experiment {
   private static final String FAILED = "failed";
 
-  /** Later versions changed only how logs are driven, so the baselines of programs still apply. */
+  /** Later versions measure the cost of a program alike, so its baselines still apply. */
   private static final int PROGRAM_METHOD_VERSION = 3;
 
   /** The file that lists interrupted rows, which a resumed run repeats. */
@@ -175,6 +175,7 @@ final class CrashSession implements Experiment {
           .forEach(notes::add);
       earlier.controls().forEach(notes::add);
       earlier.warnings().forEach(notes::warn);
+ earlier.covered().forEach(notes::cover);
     }
     notes.confirm();
   }

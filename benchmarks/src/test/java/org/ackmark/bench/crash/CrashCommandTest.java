@@ -1,5 +1,6 @@
 package org.ackmark.bench.crash;
 
+import org.ackmark.results.verdict.StoredVerdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -60,8 +61,7 @@ class CrashCommandTest {
 
   private static ExitCode code(CrashRow row, boolean controlAsIntended, RunStatus status) {
     return CrashCommand.code(
-        new CrashAnswer(result(row, controlAsIntended), Set.of(), status == RunStatus.COMPLETE),
-        false);
+        new CrashAnswer(result(row, controlAsIntended), Set.of(), status == RunStatus.COMPLETE));
   }
 
   private static CrashResult result(CrashRow row, boolean controlAsIntended) {
@@ -90,14 +90,22 @@ class CrashCommandTest {
   }
 
   @Test
-  void shouldAcceptTooFewStatesOnlyIfTheUserAskedForThem() {
-    CrashRow few = row(Variant.GROUP, 0, 10);
-    CrashAnswer answer = new CrashAnswer(result(few, true), Set.of(), true);
-    assertFalse(answer.verdict().passed());
-    assertEquals(ExitCode.INCONCLUSIVE, CrashCommand.code(answer, false));
-    assertEquals(ExitCode.OK, CrashCommand.code(answer, true));
-    CrashAnswer blind = new CrashAnswer(result(few.notJudged("blind"), true), Set.of(), true);
-    assertEquals(ExitCode.INCONCLUSIVE, CrashCommand.code(blind, true));
+  void shouldNotPassTooFewStates() {
+    assertEquals(ExitCode.INCONCLUSIVE, code(row(Variant.GROUP, 0, 29), true, RunStatus.COMPLETE));
+    assertEquals(ExitCode.OK, code(row(Variant.GROUP, 0, 30), true, RunStatus.COMPLETE));
+  }
+
+  @Test
+  void shouldNotKeepAPassWhoseCounterexampleAnOlderReleaseOnlyWarnedOf() {
+    CrashRow kept = row(Variant.GROUP, 0);
+    CrashResult result = result(CrashRow.of(kept.log(), CrashClass.POWER, "ext4", kept.outcome()), true);
+    CrashResult passed = result.with(new CrashAnswer(result, Set.of(), true).verdict());
+    CrashResult refuted = passed.with(List.of("group on ext4: a device with FUA can lose a write"));
+    assertFalse(refuted.rows().getFirst().judged().passed());
+    assertEquals(StoredVerdict.Kind.NOT_JUDGED, refuted.answer().verdict());
+    CrashResult other = passed.with(List.of("sync on ext4: a device with FUA can lose a write"));
+    assertEquals(passed.rows(), other.rows());
+    assertEquals(StoredVerdict.Kind.PASSED, other.answer().verdict());
   }
 
   @Test
@@ -107,7 +115,7 @@ class CrashCommandTest {
         result(CrashRow.of(kept.log(), CrashClass.KILL, "ext4", kept.outcome()), true);
     assertFalse(new CrashAnswer(killed, Set.of(), true).verdict().passed());
     assertEquals(
-        "group kept its guarantee in all 800 crash states (kill), after up to 500 writes; power"
+        "group kept its guarantee in all 800 crash states (kill) on ext4, after up to 500 writes; power"
             + " loss not tested",
         new CrashAnswer(killed, Set.of(CrashClass.KILL), true).verdict().sentence());
   }

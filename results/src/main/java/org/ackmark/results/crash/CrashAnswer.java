@@ -1,5 +1,6 @@
 package org.ackmark.results.crash;
 
+import org.ackmark.results.text.Phrases;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,12 +36,7 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
     return Verdict.passIf(Needed.class, this::gap, tried());
   }
 
-  /** Returns whether nothing but the number of states keeps the test from passing. */
-  public boolean lacksOnlyStates() {
-    return verdict() instanceof Verdict.NotJudged
-        && Stream.of(Needed.values())
-            .allMatch(each -> each == Needed.ENOUGH_STATES || gap(each).isEmpty());
-  }
+  
 
   private Optional<Gap> gap(Needed needed) {
     return switch (needed) {
@@ -112,8 +108,7 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
             .map(CrashClass::label)
             .collect(Collectors.joining(", "));
     String states =
-        "%s (%s)"
-            .formatted(Quantities.count(sum(CrashOutcome::statesDistinct), "crash state"), crashes);
+        "%s (%s) on %s".formatted(Quantities.count(sum(CrashOutcome::statesDistinct), "crash state"), crashes, fileSystems());
     if (result.hasCheck()) {
       return "the check passed in all " + states;
     }
@@ -129,6 +124,16 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
             states,
             Quantities.count(writes, "write"),
             uncut ? "; power loss not tested" : "");
+  }
+
+  private String fileSystems() {
+    return Phrases.listed(
+        "and",
+        result.rows().stream()
+            .filter(CrashRow::hasVerdict)
+            .map(row -> row.crashClass() == CrashClass.SIMULATED ? "a simulated disk" : row.fileSystem())
+            .distinct()
+            .toList());
   }
 
   private String failure() {

@@ -61,7 +61,7 @@ public record CrashOutcome(
     Coverage coverage)
     implements CrashOutcomeBuilder.With {
   /** The version of the method by which {@code crash} and {@code systems} measure losses. */
-  public static final int METHOD_VERSION = 4;
+  public static final int METHOD_VERSION = 5;
 
   /** With no event in n independent trials its probability is below 3/n, with 95 % confidence. */
   private static final double RULE_OF_THREE = 3;

@@ -1,5 +1,8 @@
 package org.ackmark.results.crash;
 
+import org.ackmark.results.verdict.Gap;
+import java.util.Optional;
+import org.ackmark.results.OlderFiles;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
@@ -39,7 +42,7 @@ import org.ackmark.results.verdict.Verdict;
  *     stop
  * @param answer the verdict on the whole test; absent in older results and in those of other
  *     commands
- * @param covered what the tests of a program covered, each as a phrase. Since 1.10
+ * @param covered what the tests covered, each as a phrase. Since 1.10
  */
 @RecordBuilder
 public record CrashResult(
@@ -80,6 +83,29 @@ public record CrashResult(
     costs = costs == null ? List.of() : List.copyOf(costs);
     warnings = warnings == null ? List.of() : List.copyOf(warnings);
     covered = covered == null ? List.of() : List.copyOf(covered);
+    rows = refuted(rows, warnings);
+    if (answer != null && answer.verdict() == StoredVerdict.Kind.PASSED) {
+      answer = refuted(answer, rows, warnings);
+    }
+  }
+
+  /** Takes the pass from rows whose counterexample an older release gave only as a warning. */
+  private static List<CrashRow> refuted(List<CrashRow> rows, List<String> warnings) {
+    return rows.stream().map(row -> row.lacking(refutation(row, warnings))).toList();
+  }
+
+  private static StoredVerdict refuted(StoredVerdict pass, List<CrashRow> rows, List<String> warnings) {
+    return Gap.first(rows.stream().map(row -> refutation(row, warnings)).toList())
+        .map(gap -> StoredVerdict.of(new Verdict.NotJudged(gap)))
+        .orElse(pass);
+  }
+
+  private static Optional<Gap> refutation(CrashRow row, List<String> warnings) {
+    return warnings.stream()
+        .filter(_ -> row.crashClass() == CrashClass.POWER)
+        .flatMap(it -> OlderFiles.counterexample(it, row.log().variant(), row.fileSystem()).stream())
+        .findFirst()
+        .map(found -> new Gap(found, "repeat the test"));
   }
 
   /**

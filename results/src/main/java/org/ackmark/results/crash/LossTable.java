@@ -26,6 +26,9 @@ public final class LossTable {
   /** An item of {@link CrashResult#covered()} whose absence the table points out. */
   public static final String TORN_APPEND = "a file that ends within an appended record";
 
+  /** The start of the item for a subject that went on from the files of a crash. */
+  public static final String WRITING_AFTER = "writing after ";
+
   private static final int TERM_WIDTH = 10;
   private static final int INDENT = 4;
 
@@ -62,16 +65,25 @@ public final class LossTable {
   }
 
   private Document table() {
-    if (!result.covered().isEmpty()
-        && result.rows().stream().allMatch(row -> row.hasVerdict() && !row.fails())) {
-      text.paragraph("Covered: " + String.join("; ", result.covered()) + ".")
-          .paragraph("Not covered: " + String.join("; ", notCovered()) + ".")
-          .space();
+    List<String> covered = new ArrayList<>(CoverageText.of(result.rows()).stream().toList());
+    // The items do not say to which of several logs they apply.
+    boolean listed =
+        !result.covered().isEmpty()
+            && result.rows().stream().map(CrashRow::log).distinct().count() == 1
+            && result.rows().stream().allMatch(row -> row.hasVerdict() && !row.fails());
+    if (listed) {
+      covered.addAll(result.covered());
+    }
+    if (!covered.isEmpty()) {
+      text.paragraph("Covered: " + String.join("; ", covered) + ".");
+      if (listed) {
+        text.paragraph("Not covered: " + String.join("; ", notCovered()) + ".");
+      }
+      text.space();
     }
     if (result.hasCheck()) {
       return text.table(CheckTable.of(result)).apart(controls());
     }
-    CoverageText.of(result.rows()).ifPresent(it -> text.paragraph("Covered: " + it + ".").space());
     long states = result.counts(CrashOutcome::statesDistinct).sum();
     text.heading(
         "acknowledged writes lost in a crash · " + Quantities.count(states, "crash state"));
@@ -83,8 +95,8 @@ public final class LossTable {
   private List<String> notCovered() {
     List<String> gaps = new ArrayList<>();
     gaps.add("a missing sync of a new file's directory, which a file system can hide");
-    if (result.hasCheck()) {
-      gaps.add("running the command again after a crash");
+    if (result.hasCheck() && result.covered().stream().noneMatch(it -> it.startsWith(WRITING_AFTER))) {
+ gaps.add("running the command again after a crash");
     } else if (!result.covered().contains(TORN_APPEND)) {
       gaps.add(TORN_APPEND + ", since no crash left one (a power loss on ext4 can)");
     }

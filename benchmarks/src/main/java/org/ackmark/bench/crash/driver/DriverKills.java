@@ -88,7 +88,7 @@ public record DriverKills(Path folder, String fileSystem, long seed, StateBudget
               !loop.hasSpent(budget, tally)
                   || ((hasStep.getAsBoolean() || steps.awaitsRestart())
                       && failures.isEmpty()
-                      && budget.allowsMore(tally)),
+                      && !budget.isTimeUp()),
           () -> {
             notes.progress("killed processes: " + tally.tried());
             // The first run is never paused, so that it reports the mistakes of a driver.

@@ -168,7 +168,7 @@ public final class CrashNotes {
     }
   }
 
-  /** Adds a phrase for what the test of a program covers, unless it is there already. */
+  /** Adds a phrase for what the test covers, unless it is there already. */
   public synchronized void cover(String phrase) {
     covered.add(phrase);
   }

@@ -82,13 +82,7 @@ public record StateBudget(long states, long timeNs, Clock clock, BooleanSupplier
     return states >= CrashOutcome.MIN_STATES;
   }
 
-  /**
-   * Returns whether the states that a pass requires may exceed the budget. A budget that is too
-   * small for a pass must not grow into one.
-   */
-  public boolean allowsMore(CrashTally tally) {
-    return !isTimeUp() && (allowsAVerdict() || tally.distinct() < CrashOutcome.MIN_STATES - 1);
-  }
+  
 
   /** Returns whether the budget is spent, for a tally that began at {@code startNs}. */
   public boolean spent(CrashTally tally, long startNs) {

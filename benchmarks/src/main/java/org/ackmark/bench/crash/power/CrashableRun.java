@@ -1,5 +1,6 @@
 package org.ackmark.bench.crash.power;
 
+import org.ackmark.bench.machine.trace.RecordedCalls;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -24,6 +25,14 @@ interface CrashableRun {
   TestedFileSystem testedFs();
 
   BlockTrace trace();
+
+  /** Returns the subject's system calls on files in the test directory. */
+  default RecordedCalls calls() {
+    return RecordedRun.UNTRACED;
+  }
+
+  /** Returns how many operations of this run had been acknowledged at a time. */
+  long acknowledged(long atNs);
 
   /** Returns what the log did in this run; empty for a program. */
   default Optional<Coverage> coverage() {
@@ -77,8 +86,8 @@ interface CrashableRun {
     }
   }
 
-  /** Returns why states that pass may hide a broken guarantee, here or on another device. */
-  default Optional<String> warning(RecoveryLane lane) throws IOException {
+  /** Returns a limit of this run that does not prevent a pass. */
+  default Optional<String> warning() {
     return Optional.empty();
   }
 

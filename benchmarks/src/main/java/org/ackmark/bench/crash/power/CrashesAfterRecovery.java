@@ -1,5 +1,6 @@
 package org.ackmark.bench.crash.power;
 
+import org.ackmark.results.crash.CrashedLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,33 +17,61 @@ import org.ackmark.results.crash.LossTable;
 import org.ackmark.results.verdict.Gap;
 
 /**
- * Lets a driver go on from the files that a crash has left, and crashes it again. This finds a log
+ * Lets a subject go on from the files that a crash has left, and crashes it again. This finds a log
  * that appends behind a torn record, where its reader never looks.
+ *
+ * @param maxRestarts the most crashes from which it goes on
  */
 record CrashesAfterRecovery(
-    DriverRuns runs, PowerTally tally, SplittableRandom random, CrashNotes notes) {
+ ShortRuns runs, int maxRestarts, PowerTally tally, SplittableRandom random, CrashNotes notes) {
   private static final int OPERATIONS = 30; // such a flaw shows in the first ones
   private static final int STATES = 6; // of each further run
 
-  private record Start(DriverRun run, CrashState state) {}
+  private record Start(CrashableRun run, CrashState state, boolean tearsAppend) {}
 
   /**
-   * Blocks until all are checked, or one has failed, or the time is over. Skips a command, which
-   * need not work a second time.
+   * Blocks until all are checked, or one has failed, or the time is over. Skips a command that
+   * does not work a second time.
    *
    * @return why some were left out; empty if none was
    */
   Optional<Gap> run(BooleanSupplier overdue) throws IOException, InterruptedException {
-    Driver driver = runs.rehearsed().driver();
-    if (driver.commands() != null || isDecided()) {
+    if (isDecided() || !runs.isRepeatable()) {
       return Optional.empty();
     }
-    DriverRuns brief = runs.withOperations(Math.min(OPERATIONS, driver.operations()));
-    DriverRun first = brief.beside(BackgroundSyncer.Habit.ABSENT);
-    boolean cutsPower = tally.rows().containsKey(CrashClass.POWER);
+    ShortRuns brief = runs.withOperations(Math.min(OPERATIONS, runs.operations()));
+    CrashableRun first = brief.alone();
+    CrashedLog log = first.log();
+    int restarts = 0;
+    for (Start start : starts(first, overdue)) {
+      if (isDecided() || restarts == maxRestarts) {
+        return Optional.empty();
+      }
+      if (overdue.getAsBoolean()) {
+        return Optional.of(StateBudget.OUT_OF_TIME);
+      }
+      try {
+        restarts += goOn(brief, start) ? 1 : 0;
+      } catch (UsageException e) {
+        String reason = "after a crash from which its check had recovered, " + e.getMessage();
+        if (!runs.ends() && log.mayLose(start.state.crashClass()).isLimited()) {
+          return Optional.of(new Gap(reason, "let it go on from such files"));
+        }
+        notes.warnOnce(log.variant() + " refuses to go on from some crashes", reason);
+      }
+    }
+    return Gap.unless(
+        restarts > 0 || isDecided() || runs.ends() || !log.mayLose(notes.scope.worst()).isLimited(),
+        "no crash left files from which it could go on writing",
+        "repeat the test");
+  }
+
+  /** Checks crashes that leave something to repair, and returns them, the most telling first. */
+  private List<Start> starts(CrashableRun first, BooleanSupplier overdue)
+      throws IOException, InterruptedException {
     List<CrashState> tornWrites =
         TornWrites.of(first.trace(), random).stream()
-            .map(state -> cutsPower ? state : state.asKernelCrash())
+            .map(state -> cutsPower() ? state : state.asKernelCrash())
             .distinct()
             .toList();
     tally.checkGuarantee(first, tornWrites);
@@ -50,48 +79,37 @@ record CrashesAfterRecovery(
     if (!isDecided() && !overdue.getAsBoolean()) {
       Optional<TornAppends> appends = TornAppends.of(runs, first);
       if (appends.isPresent()) {
-        tally.checkGuarantee(appends.get().run(), appends.get().states());
-        appends.get().states().forEach(state -> starts.add(new Start(appends.get().run(), state)));
+        CrashableRun run = appends.get().run();
+        tally.checkGuarantee(run, appends.get().states());
+        appends.get().states().forEach(state -> starts.add(new Start(run, state, true)));
       }
     }
-    tornWrites.forEach(state -> starts.add(new Start(first, state)));
+    tornWrites.forEach(state -> starts.add(new Start(first, state, false)));
+    // The others may all have damaged the file system, or have met a known flaw.
+    starts.add(new Start(first, CrashState.atEnd(first.trace(), CrashState.Shape.KEPT), false));
+    return starts;
+  }
 
-    int continued = 0;
-    for (Start start : starts) {
-      CrashState crash = start.state();
-      if (isDecided()) {
-        return Optional.empty();
-      }
-      if (overdue.getAsBoolean()) {
-        return Optional.of(StateBudget.OUT_OF_TIME);
-      }
-      Optional<DriverRuns> recovered = brief.after(start.run(), crash);
-      if (recovered.isEmpty()) {
-        continue;
-      }
-      DriverRun next;
-      try {
-        next = recovered.get().beside(BackgroundSyncer.Habit.ABSENT).withContinues(true);
-      } catch (UsageException e) {
-        String reason = "after a crash from which its check had recovered, " + e.getMessage();
-        if (driver.log().mayLose(crash.crashClass()).isLimited()) {
-          return Optional.of(new Gap(reason, "let it go on from such files"));
-        }
-        notes.warnOnce(driver.label() + " can't go on from a crash beyond its guarantee", reason);
-        continue;
-      }
-      tally.checkGuarantee(next, states(next));
-      continued++;
-      if (!start.run().equals(first)) {
-        notes.cover(LossTable.TORN_APPEND);
-      }
+  /** Returns false if the crash has damaged the file system, or the recovery fails. */
+  private boolean goOn(ShortRuns brief, Start start) throws IOException, InterruptedException {
+    if (runs.harness().lanes().first().isDamaged(new TracePlayer(start.run.trace()).image(start.state))) {
+      return false;
     }
-    if (continued > 0) {
-      notes.cover("writing after " + (cutsPower ? "a power loss" : "a kernel crash"));
-    } else {
-      notes.warn(driver.label() + " was not tested for writing after a crash");
+    Optional<ShortRuns> recovered = brief.after(start.run, start.state);
+    if (recovered.isEmpty()) {
+      return false;
     }
-    return Optional.empty();
+    CrashableRun next = recovered.get().alone();
+    tally.checkGuarantee(next, states(next));
+    notes.cover(LossTable.WRITING_AFTER + (cutsPower() ? "a power loss" : "a kernel crash"));
+    if (start.tearsAppend) {
+      notes.cover(LossTable.TORN_APPEND);
+    }
+    return true;
+  }
+
+  private boolean cutsPower() {
+    return tally.rows().containsKey(CrashClass.POWER);
   }
 
   private boolean isDecided() {
@@ -99,11 +117,13 @@ record CrashesAfterRecovery(
   }
 
   /** The last suspicious state comes first, because it has all acknowledgements. */
-  private List<CrashState> states(DriverRun run) {
+  private List<CrashState> states(CrashableRun run) {
     List<CrashState> states =
         new ArrayList<>(StateSelection.spread(STATES, run.suspicious().reversed()));
     StateSelection.of(run.trace(), STATES / 2, random.nextLong())
         .forEach(chosen -> states.add(chosen.state()));
+    // The check of a command knows no state within a second run.
+    states.removeIf(state -> runs.ends() && run.acknowledged(run.trace().atNs(state.cut())) == 0);
     states.sort(Comparator.comparingInt(CrashState::cut));
     return states;
   }

@@ -16,11 +16,11 @@ import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.verdict.Gap;
 
 /**
- * Crashes a driver between its steps, in one run for each kind of {@link Writeback}.
+ * Crashes a subject between its steps, in one run for each kind of {@link Writeback}.
  *
  * @param maxCommits the most journal commits in the run of a command
  */
-record CrashesBetweenSteps(DriverRuns runs, PowerTally tally, long maxCommits, long seed) {
+record CrashesBetweenSteps(ShortRuns runs, PowerTally tally, long maxCommits, long seed) {
   /** This many states take about two minutes, and their recording some 200 MiB. */
   static final long MAX_COMMITS = 5_000;
 
@@ -36,38 +36,40 @@ record CrashesBetweenSteps(DriverRuns runs, PowerTally tally, long maxCommits, l
    * @return why states were left out; empty if none was
    */
   Optional<Gap> run(BooleanSupplier overdue) throws IOException, InterruptedException {
-    RehearsedDriver driver = runs.rehearsed();
+    
     Optional<Gap> obstacle = RehearsedDriver.obstacle();
     if (obstacle.isPresent()) {
       return obstacle;
     }
     AtomicReference<Writeback.Journal> journal = new AtomicReference<>();
-    Optional<Gap> first =
-        crash(
-            () ->
-                journal.updateAndGet(
-                    _ -> new Writeback.Journal(driver.sample(), driver.ends() ? maxCommits : 0)),
-            overdue);
+    Optional<Gap> first = crash(() -> journal.updateAndGet(_ -> journal()), overdue);
     Optional<Gap> gap = first.isPresent() ? first : writeBack(journal.get().overtaking(), overdue);
-    if (driver.ends() && !tally.isSettled()) {
+    if (runs.ends() && !tally.isSettled()) {
       withinSyncs(overdue);
     }
     long required = journal.get().required();
-    return driver
-        .unfinished()
-        .or(() -> gap)
+    return gap
         .or(() -> outOfTime(overdue))
         .or(() ->
             Gap.unless(
-                !driver.ends() || required <= maxCommits,
+                !runs.ends() || required <= maxCommits,
                 "the command makes %s file calls, and was crashed after only some"
                     .formatted(Quantities.number(required)),
                 "use --states %s, or let it do less".formatted(required)));
   }
 
+  /** Like {@link #run}, but only commits the journal. */
+  Optional<Gap> afterCommits(BooleanSupplier overdue) throws IOException, InterruptedException {
+    return crash(this::journal, overdue);
+  }
+
+  private Writeback.Journal journal() {
+    return new Writeback.Journal(runs.sample(), runs.ends() ? maxCommits : 0);
+  }
+
   /** A command makes each sync only once, so that a small sample may never interrupt it. */
   private void withinSyncs(BooleanSupplier overdue) throws IOException, InterruptedException {
-    DriverRun run = runs.beside(BackgroundSyncer.Habit.ABSENT);
+    CrashableRun run = runs.alone();
     if (run.reachedTheDevice()) {
       Set<CrashState.Shape> partial =
           Set.of(
@@ -85,15 +87,15 @@ record CrashesBetweenSteps(DriverRuns runs, PowerTally tally, long maxCommits, l
 
   private Optional<Gap> writeBack(List<Integer> files, BooleanSupplier overdue)
       throws IOException, InterruptedException {
-    RehearsedDriver driver = runs.rehearsed();
+    
     List<Supplier<Writeback>> kinds = new ArrayList<>();
-    kinds.add(() -> new Writeback.AllFiles(driver.sample()));
-    int some = driver.ends() ? FILES_OF_COMMAND : FILES_IF_ENDLESS;
+    kinds.add(() -> new Writeback.AllFiles(runs.sample()));
+    int some = runs.ends() ? FILES_OF_COMMAND : FILES_IF_ENDLESS;
     IntStream.range(0, files.size())
         .filter(i -> i < some || i >= files.size() - some)
         .map(files::get)
         .forEach(file ->
-            kinds.add(() -> new Writeback.OneFile(driver.sample(), file, new UnsyncedFiles())));
+            kinds.add(() -> new Writeback.OneFile(runs.sample(), file, new UnsyncedFiles())));
     for (Supplier<Writeback> kind : kinds) {
       Optional<Gap> gap = tally.isSettled() ? Optional.empty() : crash(kind, overdue);
       if (gap.isPresent()) {
@@ -105,9 +107,9 @@ record CrashesBetweenSteps(DriverRuns runs, PowerTally tally, long maxCommits, l
 
   private Optional<Gap> crash(Supplier<Writeback> kind, BooleanSupplier overdue)
       throws IOException, InterruptedException {
-    SteppedRun run = SteppedRun.record(runs, kind.get());
+    SteppedRun run = runs.stepped( kind.get());
     for (int attempt = 1; attempt < RehearsedDriver.ATTEMPTS && run.gap().isPresent(); attempt++) {
-      run = SteppedRun.record(runs, kind.get());
+      run = runs.stepped( kind.get());
     }
     if (run.gap().isPresent()) {
       return run.gap();

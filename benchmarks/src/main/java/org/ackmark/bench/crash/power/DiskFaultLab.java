@@ -110,6 +110,8 @@ public record DiskFaultLab(
         return trials.prepare(subject, harness, random);
       } catch (SmallDiskException e) {
         return () -> notes.add(CrashRow.skipped(subject.log(), fault, fileSystem, e.gap()));
+      } catch (DataOutsideException e) {
+        return () -> notes.add(CrashRow.skipped(subject.log(), fault, fileSystem, e.gap()));
       } catch (VictimRunner.LogFailedException e) {
         return () -> {
           CrashTally tally = notes.tally(subject.log(), fault, fileSystem);

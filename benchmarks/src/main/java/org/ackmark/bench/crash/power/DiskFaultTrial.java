@@ -83,7 +83,7 @@ final class DiskFaultTrial {
 
   /** Plans the faults that a program must meet between its steps, beside the random ones. */
   void planSteps() throws IOException, InterruptedException {
-    Optional<DriverRuns> program = runs.steppable();
+    Optional<DriverRuns> program = runs.program();
     if (fault == CrashClass.FULL && program.isPresent()) {
       FullAtStep.Plan plan = FullAtStep.plan(program.get());
       for (int i = 1; i < RehearsedDriver.ATTEMPTS && plan.gap().isPresent(); i++) {
@@ -95,7 +95,7 @@ final class DiskFaultTrial {
   }
 
   Optional<String> limit() {
-    return runs.steppable().flatMap(program -> program.rehearsed().limit());
+    return runs.program().flatMap(program -> program.rehearsed().limit());
   }
 
   /** Returns whether a planned fault is left that could change the verdict. */
@@ -113,7 +113,7 @@ final class DiskFaultTrial {
       tally.noteForcedSyncs();
     }
     loop = new CrashLoop();
-    runs.steppable().ifPresent(program -> program.rehearsed().confirmation().forgetFailures());
+    runs.program().ifPresent(program -> program.rehearsed().confirmation().forgetFailures());
     try {
       loop.run(() -> !enough.getAsBoolean(), () -> count(next(choose(tally)), tally, listener));
     } catch (SmallDiskException e) {
@@ -147,7 +147,7 @@ final class DiskFaultTrial {
 
   /** Returns whether the budget is spent, and allows no planned fault beyond it. */
   boolean hasSpent(StateBudget budget, CrashTally tally) {
-    return loop.hasSpent(budget, tally) && !(hasPlanned() && budget.allowsMore(tally));
+    return loop.hasSpent(budget, tally) && (!hasPlanned() || budget.isTimeUp());
   }
 
   /** Alternates planned faults with random ones, as long as the tally needs more states. */
@@ -238,7 +238,7 @@ final class DiskFaultTrial {
   }
 
   private Optional<Gap> gap(CrashTally tally) {
-    return gap.or(() -> runs.steppable().flatMap(program -> program.rehearsed().unfinished()))
+    return gap.or(() -> runs.program().flatMap(program -> program.rehearsed().unfinished()))
         .or(() ->
             Optional.of(StateBudget.OUT_OF_TIME).filter(_ -> hasPlanned() && tally.isTelling()))
         .or(() ->

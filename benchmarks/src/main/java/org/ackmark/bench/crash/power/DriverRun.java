@@ -67,6 +67,11 @@ record DriverRun(
   }
 
   @Override
+  public long acknowledged(long atNs) {
+    return history.acknowledged(atNs);
+  }
+
+  @Override
   public boolean reachedTheDevice() {
     List<OperationHistory.Line> lines = history.lines();
     return lines.isEmpty() || trace.isWrittenAfter(lines.getFirst().readNs());
@@ -118,7 +123,7 @@ record DriverRun(
   }
 
   @Override
-  public Optional<String> warning(RecoveryLane lane) throws IOException {
+  public Optional<String> warning() {
     if (driver.commands() != null
         && driver.commands().cutChosen()
         && history.acknowledgements().isEmpty()) {
@@ -126,11 +131,7 @@ record DriverRun(
           "the --run command was still running after %s, so no crash after its completion was tested; increase --cut-after"
               .formatted(Quantity.ofNs(driver.commands().cutAfterNs())));
     }
-    if (!calls.missing().isEmpty()) {
-      return Optional.of("direct writes were not tested for a disk with FUA: " + calls.missing());
-    }
-    return FuaCrashes.warning(this, lane)
-        .or(this::unpaused)
+    return unpaused()
         .or(() -> Optional.of(calls.gaps()).filter(gaps -> !gaps.isEmpty()));
   }
 
@@ -157,23 +158,7 @@ record DriverRun(
         .toList();
   }
 
-  /** Returns the files that replaced another while they had unsynced writes. */
-  List<String> renamedUnsynced() {
-    Set<Long> unsynced = new HashSet<>();
-    List<String> renamed = new ArrayList<>();
-    for (FileCall call : calls.list().stream().filter(it -> !it.failed()).toList()) {
-      if (call.kind() == FileCall.Kind.WRITE && !call.flags().contains(FileCall.Flag.SYNCED)) {
-        unsynced.add(call.file());
-      } else if (call.kind() == FileCall.Kind.SYNC) {
-        unsynced.remove(call.file());
-      } else if (call.kind() == FileCall.Kind.SYNC_ALL) {
-        unsynced.clear();
-      } else if (call.flags().contains(FileCall.Flag.REPLACES) && unsynced.contains(call.file())) {
-        renamed.add(call.newPath());
-      }
-    }
-    return renamed.stream().filter(path -> !path.startsWith("/")).distinct().toList();
-  }
+  
 
   private Optional<String> unpaused() {
     return calls.list().stream()

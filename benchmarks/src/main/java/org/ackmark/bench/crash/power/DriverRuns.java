@@ -1,9 +1,14 @@
 package org.ackmark.bench.crash.power;
 
+import org.ackmark.bench.crash.step.StepSample;
+import org.ackmark.results.verdict.Gap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +39,7 @@ import org.ackmark.results.text.Phrases;
  * driver's prepare step. Not thread-safe.
  *
  * @param recorded the number of runs so far
+ * @param continues whether the prepared files are those that a crash has left
  */
 record DriverRuns(
     RehearsedDriver rehearsed,
@@ -41,8 +47,9 @@ record DriverRuns(
     TestedFileSystem prepared,
     DirectoryListing preparedFiles,
     Map<String, String> held,
-    AtomicInteger recorded)
-    implements FaultedRuns {
+    AtomicInteger recorded,
+ boolean continues)
+ implements FaultedRuns, ShortRuns {
   private static final int NAMED_FILES = 5;
   private static final long MIN_FREE_BYTES = 1 << 20;
   private static final String DISK_FULL = "No space left on device"; // the text of strerror(3)
@@ -63,66 +70,91 @@ record DriverRuns(
     RehearsedDriver rehearsed =
         made.get().driver().rehearse(action -> changed(prepared, harness, action));
     return new DriverRuns(
-        rehearsed, harness, prepared, files.get(), made.get().held(), new AtomicInteger());
+        rehearsed, harness, prepared, files.get(), made.get().held(), new AtomicInteger(), /* continues= */ false);
   }
 
-  /** Returns the same runs with this many operations each. */
-  DriverRuns withOperations(int operations) {
+  @Override
+  public DriverRuns withOperations(int operations) {
     return new DriverRuns(
-        rehearsed.withOperations(operations), harness, prepared, preparedFiles, held, recorded);
+        rehearsed.withOperations(operations), harness, prepared, preparedFiles, held, recorded, continues);
   }
 
-  /**
-   * Returns runs that begin with what the driver's check recovers from a crash. Empty if that
-   * fails, or if the file system itself is damaged.
-   */
-  Optional<DriverRuns> after(DriverRun run, CrashState state)
+  @Override
+  public int operations() {
+    return driver().operations();
+  }
+
+  /** Its first run has a neighbour, whose syncs expose a replacement. */
+  @Override
+  public DriverRuns mountedWith(String options) {
+    return new DriverRuns(
+        rehearsed, harness, prepared.mounted(options), preparedFiles, held, new AtomicInteger(1), continues);
+  }
+
+  /** A driver's check recovers the files first. A command must cope with them by itself. */
+  @Override
+  public Optional<ShortRuns> after(CrashableRun run, CrashState state)
       throws IOException, InterruptedException {
-    TracePlayer player = new TracePlayer(run.trace());
-    if (harness.lanes().first().isDamaged(player.image(state))) {
-      return Optional.empty();
-    }
     AtomicReference<Optional<Map<String, String>>> values = new AtomicReference<>();
     AtomicReference<DirectoryListing> files = new AtomicReference<>();
     TestedFileSystem recovered =
         changed(
-            prepared.holding(player.image(state)),
+            prepared.holding(new TracePlayer(run.trace()).image(state)),
             harness,
             directory -> {
-              values.set(driver().recover(directory));
+              values.set(driver().commands() == null ? driver().recover(directory) : Optional.of(held));
               files.set(DirectoryListing.of(directory));
             });
     return values
         .get()
-        .map(kept -> new DriverRuns(rehearsed, harness, recovered, files.get(), kept, recorded));
+        .map(kept ->
+            new DriverRuns(rehearsed, harness, recovered, files.get(), kept, recorded, /* continues= */ true));
   }
 
-  boolean isAtFirst() {
-    return recorded.get() == 1;
+  /** A command need not work twice, so its check must first pass after two runs without a crash. */
+  @Override
+  public boolean isRepeatable() throws IOException, InterruptedException {
+    if (!ends()) {
+      return driver().commands() == null;
+    }
+    DriverRun first = beside(BackgroundSyncer.Habit.WRITES_BACK);
+    try {
+      CrashableRun second = after(first, end(first)).orElseThrow().alone();
+      LaneCrash crash = new LaneCrash(second, end(second), harness.lanes().first());
+      return second.acknowledged(crash.cutNs()) > 0
+          && crash.mount(files -> second.judge(end(second), files).isIntact()).orElse(false);
+    } catch (UsageException e) {
+      return false; // the second run has failed
+    }
   }
 
-  /** Says which files a run has changed. No check may have run since it began. */
-  void noteFiles(DriverRun run, Instant began, CrashNotes notes) throws IOException {
-    Instant ended = Instant.now();
-    String label = run.log().variant();
-    CrashState end = CrashState.atEnd(run.trace(), Shape.KEPT);
-    List<Path> outside =
-        new LaneCrash(run, end, harness.lanes().first())
-            .mount(directory -> OutsideFiles.readBy(run.driver(), directory, began, ended))
-            .orElse(List.of());
-    if (!outside.isEmpty()) {
-      notes.warn(
-          "%s changes %s outside the test directory, which its check reads, but which no crash has"
-                  .formatted(label, named(outside.stream().map(Path::toString).toList()))
-              + " touched; let it keep its data in the test directory");
-    }
-    if (prepared.type() == FileSystemType.EXT4 && !run.renamedUnsynced().isEmpty()) {
-      notes.warn(
-          "%s replaces %s with a file that it has not synced; ext4 hides this mistake by default, but --fs xfs shows it"
-              .formatted(label, named(run.renamedUnsynced())));
-    }
+  private static CrashState end(CrashableRun run) {
+    return CrashState.atEnd(run.trace(), Shape.KEPT);
+  }
+
+  @Override
+  public boolean ends() {
+    return rehearsed.ends();
+  }
+
+  @Override
+  public StepSample sample() {
+    return rehearsed.sample();
+  }
+
+  /** Says which files a run has changed. */
+  static void coverFiles(DriverRun run, CrashNotes notes) {
     if (!run.changedFiles().isEmpty()) {
       notes.coverOnce("changes to ", named(run.changedFiles()));
+    }
+  }
+
+  /** No check may have run since the run began. */
+  private void requireDataInside(DriverRun run, Instant began) throws IOException {
+    LaneCrash crash = new LaneCrash(run, end(run), harness.lanes().first());
+    List<Path> outside = new OutsideFiles(driver(), began, Instant.now()).neededBy(crash::mount);
+    if (!outside.isEmpty()) {
+      throw new DataOutsideException(named(outside.stream().map(Path::toString).toList()));
     }
   }
 
@@ -163,7 +195,12 @@ record DriverRuns(
   }
 
   @Override
-  public Optional<DriverRuns> steppable() {
+  public Optional<DriverRuns> program() {
+    return Optional.of(this);
+  }
+
+  @Override
+  public Optional<ShortRuns> shortRuns() {
     return Optional.of(this);
   }
 
@@ -181,7 +218,34 @@ record DriverRuns(
 
   @Override
   public DriverRun next() throws IOException, InterruptedException {
-    return beside(BackgroundSyncer.Habit.inRun(recorded.getAndIncrement()));
+    Instant began = Instant.now();
+    DriverRun run = beside(BackgroundSyncer.Habit.inRun(recorded.getAndIncrement()));
+    if (recorded.get() == 1) {
+      requireDataInside(run, began);
+    }
+    return run;
+  }
+
+  @Override
+  public DriverRun alone() throws IOException, InterruptedException {
+    return beside(BackgroundSyncer.Habit.ABSENT);
+  }
+
+  @Override
+  public SteppedRun stepped(Writeback writeback) throws IOException, InterruptedException {
+    List<Long> syncedNs = Collections.synchronizedList(new ArrayList<>());
+    AtomicReference<Optional<Gap>> gap = new AtomicReference<>();
+    AtomicLong pausedNs = new AtomicLong();
+    DriverRun run =
+        record((directory, recording, history, traced) -> {
+          try (SyncsAtSteps syncs = new SyncsAtSteps(directory, prepared.type(), writeback, syncedNs)) {
+            traced.run(gate -> gap.set(rehearsed.run(directory, history, gate, syncs.stepper)));
+            syncs.stepper.finish();
+            recording.cut();
+            pausedNs.set(syncs.stepper.pausedNs());
+          }
+        });
+    return SteppedRun.of(run.pausedFor(pausedNs.get()), syncedNs, gap.get());
   }
 
   /** Records a run at full speed. */
@@ -233,7 +297,7 @@ record DriverRuns(
           trace,
           calls.get(),
           rehearsed.confirmation(),
-          /* continues= */ false);
+ continues);
     }
   }
 

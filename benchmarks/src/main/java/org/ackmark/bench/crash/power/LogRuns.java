@@ -128,14 +128,14 @@ final class LogRuns implements FaultedRuns {
   }
 
   private RecordedRun bare(RunKind kind) throws IOException, InterruptedException {
-    Start start = fresh(kind.script(random.nextLong()));
+    LogStart start = fresh(kind.script(random.nextLong()));
     if (kind.continues() && last != null) {
-      start = after(last, last.chosen().getLast()).orElse(start);
+      start = start.after(last, allowed.apply(last.chosen().getLast())).orElse(start);
     }
     last = null; // in case the log fails
     Surroundings surroundings = kind.surroundings(harness.testedFs().type());
     last =
-        record(start, kind.load(subject.spec().mayLose(CrashClass.POWER)), surroundings)
+        start.record( kind.load(subject.spec().mayLose(CrashClass.POWER)), surroundings)
             .examined(surroundings.momentsNs(), harness.lanes().first());
     if (kind == RunKind.LONG ? last.rollCount() == 0 : last.rollCount() >= ENOUGH_ROLLS) {
       skipLongRun();
@@ -147,52 +147,37 @@ final class LogRuns implements FaultedRuns {
   }
 
   private RecordedRun underStore() throws IOException, InterruptedException {
-    Start start = fresh(storeScript());
+    LogStart start = fresh(storeScript());
     if (storeRuns % 2 == 1) {
       BlockTrace trace = lastOfStore.trace();
       FlushEpoch end = new FlushEpoch(trace, trace.events().size() - 1);
-      start = after(lastOfStore, end.states(random.nextLong()).getFirst()).orElse(start);
+      start = start.after(lastOfStore, allowed.apply(end.states(random.nextLong()).getFirst())).orElse(start);
     }
-    lastOfStore = record(start, storeLoad(), Surroundings.QUIET);
+    lastOfStore = start.record( storeLoad(), Surroundings.QUIET);
     storeRuns++;
     return lastOfStore;
   }
 
-  /** The disk before a run, and the records that it holds. */
-  private record Start(TestedFileSystem disk, RecordScript script, long heldLsn) {}
-
-  private Start fresh(RecordScript script) {
-    return new Start(harness.testedFs(), script, 0);
+  private LogStart fresh(RecordScript script) {
+    return LogStart.of(subject, harness, script);
   }
 
-  /** Returns what a crash leaves; empty if the log is damaged. */
-  private Optional<Start> after(RecordedRun before, CrashState state) throws IOException {
-    TestedFileSystem left =
-        harness.testedFs().holding(new TracePlayer(before.trace()).image(allowed.apply(state)));
-    RecordScript script = before.acks().script();
-    RecoveryFinding found = harness.lanes().first().inspect(left.empty(), subject, script);
-    return found.valid()
-        ? Optional.of(new Start(left, script.resumedAfter(found), found.lsn()))
-        : Optional.empty();
+  @Override
+  public Optional<ShortRuns> shortRuns() {
+    return Optional.of(LoneWriterRuns.of(subject, harness, random.nextLong()));
   }
 
-  private RecordedRun record(Start start, Load load, Surroundings surroundings)
-      throws IOException, InterruptedException {
-    Recorder.Tracer tracer = tracer(start.disk);
-    return harness
-        .recorder()
-        .record(subject, start.disk, start.script, start.heldLsn, load, surroundings, tracer);
-  }
-
-  private Recorder.Tracer tracer(TestedFileSystem disk) throws IOException {
-    DirectoryListing files = harness.lanes().first().visit(disk.empty(), DirectoryListing::of);
-    return (directory, work) -> harness.tracer().record(directory, files, work);
+  @Override
+  public LogRuns mountedWith(String options) {
+    LogRuns other = new LogRuns(subject, harness.mountingWith(options), random);
+    other.untried.add(lastKind);
+    return other;
   }
 
   @Override
   public FaultTiming moments(long stallNs) throws IOException, InterruptedException {
     return FaultTiming.of(
-        record(fresh(faultedScript()), faultedLoad(), Surroundings.QUIET).trace(),
+        fresh(faultedScript()).record( faultedLoad(), Surroundings.QUIET).trace(),
         RECORDS,
         stallNs);
   }
@@ -201,10 +186,8 @@ final class LogRuns implements FaultedRuns {
   public CrashableRun through(FaultInjection course) throws IOException, InterruptedException {
     runs++;
     storeRuns += isTurnOfStore() ? 1 : 0;
-    TestedFileSystem disk = harness.testedFs();
-    return harness
-        .recorder()
-        .record(subject, disk, faultedScript(), faultedLoad(), course, tracer(disk));
+    LogStart start = fresh(faultedScript());
+    return harness.recorder().record(subject, start.disk(), start.script(), faultedLoad(), course, start.tracer());
   }
 
   private RecordScript faultedScript() {

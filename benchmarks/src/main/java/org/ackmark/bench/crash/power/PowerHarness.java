@@ -30,6 +30,11 @@ record PowerHarness(
     }
   }
 
+  /** Returns a view that records runs with other mount options. It must not be closed. */
+  PowerHarness mountingWith(String options) {
+    return new PowerHarness(recorder, tracer, testedFs.mounted(options), lanes, folder);
+  }
+
   @Override
   public void close() throws IOException {
     try (recorder;

@@ -127,12 +127,21 @@ final class PowerTally {
         });
   }
 
+  /** Checks the states of the current run that only a disk with FUA can leave. */
+  void checkWithFua(CrashableRun run) throws IOException, InterruptedException {
+    if (rows.containsKey(CrashClass.POWER)) {
+      List<CrashState> states =
+          new FuaCrashes(run.trace(), run.calls().list()).states(run::acknowledged);
+      check(run, StateSelection.these(run.trace(), states), () -> isBroken(CrashClass.POWER));
+    }
+  }
+
   /**
    * Checks a whole stepped run. A device may keep all its writes in a power loss too, so each state
    * counts for both kinds of crash. Time limits that the pauses decide are left to the other runs.
    */
   void check(SteppedRun stepped, BooleanSupplier overdue) throws IOException, InterruptedException {
-    DriverRun run = stepped.run();
+    CrashableRun run = stepped.run();
     boolean counts =
         worst().isTelling(); // these states drop no write, and must not replace those that do
     beginRun();

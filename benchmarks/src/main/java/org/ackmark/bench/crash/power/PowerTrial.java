@@ -49,6 +49,8 @@ final class PowerTrial {
 
   private static final int STATES_OF_A_GROUP = 4;
   private static final int CANDIDATES_OF_A_GROUP = 24;
+  private static final int RESTARTS = 6;
+  private static final int RESTARTS_OF_A_LOG = 3; // some kinds of its runs begin with a crash, too
   private static final Gap KINDS_LEFT_OUT =
       new Gap(
           "the test ended before the log was crashed under every kind of load",
@@ -57,6 +59,9 @@ final class PowerTrial {
   private final PowerHarness harness;
   private final SmallestFailures failures;
   private final SplittableRandom random;
+  private Runs remounted; // shows what ext4 may have hidden; null if there is nothing
+  private Optional<String> untraced = Optional.empty(); // why no run so far has a trace
+  private boolean traced;
   private int failedRuns; // in a row, without a crash
   private PowerTally tally; // null until the trial runs
   private Optional<Gap> gap = Optional.empty(); // why required states are missing
@@ -80,10 +85,18 @@ final class PowerTrial {
       return false;
     }
 
-    /** Returns the runs of a program, which can also run step by step; empty for a log. */
-    default Optional<DriverRuns> steppable() {
+    /** Returns the runs of a program; empty for a log. */
+    default Optional<DriverRuns> program() {
       return Optional.empty();
     }
+
+    /** Returns the runs in which the subject can be paused and restarted. */
+    default Optional<ShortRuns> shortRuns() {
+      return Optional.empty();
+    }
+
+    /** Returns runs with other mount options, the first of which is like the last one here. */
+    Runs mountedWith(String options);
 
     /** Lets no run continue from a power loss. */
     default void keepPower() {}
@@ -110,13 +123,15 @@ final class PowerTrial {
     long commits = Math.max(CrashesBetweenSteps.MAX_COMMITS, budget.states());
     Task sample = () -> sample(runs, budget, notes);
     Task step = () -> step(runs, commits, budget::isTimeUp, notes);
-    run(runs, notes, notes.isFirstRound() ? List.of(sample, step) : List.of(sample));
+    Task unhide = () -> unhide(runs, commits, budget::isTimeUp, notes);
+    boolean whole = notes.isFirstRound() && (budget.allowsAVerdict() || runs.program().isPresent());
+    run(runs, notes, whole ? List.of(sample, step, unhide) : List.of(sample));
   }
 
   private void sample(Runs runs, StateBudget budget, CrashNotes notes)
       throws IOException, InterruptedException {
     CrashLoop loop = tally.loop();
-    boolean isLog = runs.steppable().isEmpty();
+    boolean isLog = runs.program().isEmpty();
     if (isLog && !budget.allowsAVerdict()) {
       tally.stayBelowAPass();
     } else if (isLog && notes.isFirstRound() && !tryEachKind(runs, budget, notes)) {
@@ -205,20 +220,71 @@ final class PowerTrial {
 
   private void step(Runs runs, long maxCommits, BooleanSupplier overdue, CrashNotes notes)
       throws IOException, InterruptedException {
-    Optional<DriverRuns> program = runs.steppable();
-    if (program.isPresent() && !tally.isSettled()) {
+    Optional<DriverRuns> program = runs.program();
+    Optional<ShortRuns> brief = runs.shortRuns();
+    if (brief.isEmpty() || tally.isSettled() || (program.isEmpty() && gap.isPresent())) {
+      return;
+    }
+    gap = Optional.of(KINDS_LEFT_OUT);
+    if (program.isEmpty() && tally.hasFailedFast()) {
+      return;
+    }
+    Optional<Gap> missing = Optional.of(StateBudget.OUT_OF_TIME).filter(_ -> overdue.getAsBoolean());
+    gap = Optional.of(StateBudget.INTERRUPTED);
+    if (missing.isEmpty() && !isSimulatedToo(runs)) {
       notes.progress(where(runs) + "between system calls");
+      Optional<Gap> steps =
+          new CrashesBetweenSteps(brief.get(), tally, maxCommits, random.nextLong()).run(overdue);
+      missing = program.flatMap(it -> it.rehearsed().unfinished()).or(() -> steps);
+      program.flatMap(it -> it.rehearsed().limit()).ifPresent(notes::warn);
+    }
+    if (missing.isEmpty()) {
+      notes.progress(where(runs) + "after a recovery");
+      int restarts = program.isPresent() ? RESTARTS : RESTARTS_OF_A_LOG;
+      missing = new CrashesAfterRecovery(brief.get(), restarts, tally, random, notes).run(overdue);
+    }
+    gap = missing;
+  }
+
+  /**
+   * Returns whether it is one of Ackmark's logs. The simulation crashes those between all their
+   * calls, on a disk that keeps only what POSIX guarantees.
+   */
+  private static boolean isSimulatedToo(Runs runs) {
+    return runs.program().isEmpty() && runs.thirdParty().isEmpty();
+  }
+
+  /** Tests what the file system has hidden. This comes last, so that no failure needs it in vain. */
+  private void unhide(Runs runs, long maxCommits, BooleanSupplier overdue, CrashNotes notes)
+      throws IOException, InterruptedException {
+    if (gap.isPresent() || tally.isSettled() || isSimulatedToo(runs)) {
+      return;
+    }
+    if (remounted != null && !tally.hasLost()) {
+      notes.progress(where(runs) + HiddenReplacements.WHERE);
+      gap = Optional.of(StateBudget.INTERRUPTED);
+      CrashableRun run = remounted.next();
+      tally.checkGuarantee(run, run.suspicious());
       gap =
-          overdue.getAsBoolean()
-              ? Optional.of(StateBudget.OUT_OF_TIME)
-              : new CrashesBetweenSteps(program.get(), tally, maxCommits, random.nextLong())
-                  .run(overdue);
-      program.get().rehearsed().limit().ifPresent(notes::warn);
-      if (gap.isEmpty()) {
-        notes.progress(where(runs) + "after a recovery");
-        gap = Optional.of(StateBudget.INTERRUPTED);
-        gap = new CrashesAfterRecovery(program.get(), tally, random, notes).run(overdue);
-      }
+          new CrashesBetweenSteps(remounted.shortRuns().orElseThrow(), tally, maxCommits, random.nextLong())
+              .afterCommits(overdue);
+      notes.cover(HiddenReplacements.WHERE + ", because a file is replaced without a sync");
+    }
+    gap = gap.or(() -> untraced.map(why ->
+        new Gap(
+            "direct writes and replaced files can't be tested without a trace of system calls (%s)".formatted(why),
+            "run where tracefs is available")));
+  }
+
+  /** Notes what the system calls of a run show. */
+  private void examine(Runs runs, CrashableRun run, CrashNotes notes) {
+    traced |= run.calls().missing().isEmpty();
+    untraced = Optional.of(run.calls().missing()).filter(_ -> !traced);
+    if (remounted == null && !isSimulatedToo(runs)) {
+      remounted = HiddenReplacements.optionsToShow(run).map(runs::mountedWith).orElse(null);
+    }
+    if (run instanceof DriverRun program) {
+      DriverRuns.coverFiles(program, notes);
     }
   }
 
@@ -230,7 +296,7 @@ final class PowerTrial {
    * Records one run that counts, and crashes it in at least this many states, if it has them. Half
    * of them are spread over the run, even if there are enough suspicious ones.
    *
-   * @param stepped whether a program is also crashed between its steps
+   * @param stepped whether it is also crashed between its steps, and after a recovery
    */
   void runOnce(Runs runs, int states, boolean stepped, CrashNotes notes)
       throws IOException, InterruptedException {
@@ -261,7 +327,7 @@ final class PowerTrial {
       notes.progress(where(runs) + tally.worst().distinct() + " states" + failed);
     }
     CrashableRun run;
-    Instant began = Instant.now();
+    
     try {
       run = runs.next();
     } catch (SmallDiskException e) {
@@ -276,9 +342,7 @@ final class PowerTrial {
       return false;
     }
     failedRuns = 0;
-    if (run instanceof DriverRun program && runs instanceof DriverRuns all && all.isAtFirst()) {
-      all.noteFiles(program, began, notes);
-    }
+    examine(runs, run, notes);
     if (run.reachedTheDevice()) {
       tally.beginRun();
       run.coverage().ifPresent(tally::cover);
@@ -286,8 +350,9 @@ final class PowerTrial {
           run,
           StateSelection.these(run.trace(), run.suspicious()),
           () -> run.isLarge() && tally.hasLost());
-      sample.on(run);
-      failures.warnOf(run, harness.lanes().first());
+      tally.checkWithFua(run);
+ sample.on(run);
+ failures.warnOf(run);
     } else {
       tally.checkUncounted(run);
     }
@@ -302,7 +367,7 @@ final class PowerTrial {
       throws IOException, InterruptedException {
 
     tally = new PowerTally(harness, failures, random, runs.log(), notes);
-    Optional<Confirmation> confirmation = runs.steppable().map(it -> it.rehearsed().confirmation());
+    Optional<Confirmation> confirmation = runs.program().map(it -> it.rehearsed().confirmation());
     confirmation.ifPresent(Confirmation::forgetFailures);
     Set<CrashClass> classes = tally.rows().keySet();
     if (!classes.contains(CrashClass.POWER)) {
@@ -312,7 +377,7 @@ final class PowerTrial {
       classes.forEach(each -> tally.of(each).noteForcedSyncs());
     }
     gap =
-        runs.steppable()
+        runs.program()
             .filter(_ -> notes.isFirstRound())
             .map(_ ->
                 new Gap(
@@ -324,7 +389,11 @@ final class PowerTrial {
       }
     } catch (SmallDiskException e) {
       tally.loop().stop(e.gap());
-
+    } catch (DataOutsideException e) { // not even a failure of its check would mean anything
+      tally.loop().stop(e.gap());
+    } catch (LogFailedException e) {
+      tally.add(runs, e);
+      tally.loop().stop(KINDS_LEFT_OUT);
     } finally { // an interrupted run keeps its findings
       classes.forEach(each -> notes.add(tally.row(runs.log(), each).lacking(gap)));
       failures.kept().forEach(notes::add);

@@ -98,16 +98,16 @@ record RecordedRun(
   }
 
   @Override
-  public Optional<String> warning(RecoveryLane lane) {
+  public Optional<String> warning() {
     return acks.failure()
         .map(why ->
             "a run ended after %s, because the log reported: %s"
-                .formatted(Quantities.count(acks.acknowledgedInLast(), "record"), why))
-        .or(() ->
-            acks.failedCreation()
-                .map(
-                    "a crash while the log is first created leaves files that it can't open: "
-                        ::concat));
+                .formatted(Quantities.count(acks.acknowledgedInLast(), "record"), why));
+  }
+
+  @Override
+  public long acknowledged(long atNs) {
+    return acks.ackedLsn(atNs) - acks.servedLsn(trace.atNs(0));
   }
 
   @Override
@@ -133,7 +133,7 @@ record RecordedRun(
     if (found.ranOutOfMemory() && isLarge()) {
       throw new TooSlowException(found.detail(), "set a larger -Xmx in JDK_JAVA_OPTIONS");
     }
-    return verdict(state, acks.excusingCreation(found, trace.atNs(state.cut())));
+    return verdict(state, found);
   }
 
   @Override
@@ -148,10 +148,7 @@ record RecordedRun(
     List<CrashState> states = new ArrayList<>(early);
     states.addAll(chosen);
     if (!subject.isOurs()) {
-      long heldLsn = acks.servedLsn(trace.atNs(0));
-      List<CrashState> after =
-          StateSelection.atStartAndAfterAcknowledgements(
-              trace, atNs -> acks.ackedLsn(atNs) - heldLsn);
+      List<CrashState> after = StateSelection.atStartAndAfterAcknowledgements(trace, this::acknowledged);
       states.addAll(isLarge() ? after.subList(after.size() - 2, after.size()) : after);
       states.addAll(aroundRolls());
       if (subject.spec().lossWindow().isLimited()) {

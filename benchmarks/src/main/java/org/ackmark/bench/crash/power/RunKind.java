@@ -104,6 +104,11 @@ enum RunKind {
    * Many writers are paced less, because a listener that waits delays the reports of all others.
    */
   Load load(LossBound allowed) {
+    return load(allowed, records);
+  }
+
+  /** Returns the same load with another number of records. */
+  Load load(LossBound allowed, int records) {
     long paceNs =
         this == BEYOND_WINDOW
             ? WINDOWS * allowed.ns() / records

@@ -116,14 +116,14 @@ final class SmallestFailures {
   }
 
   /** Looks for a warning about a run, unless there are enough or a state has failed. */
-  synchronized void warnOf(CrashableRun run, RecoveryLane lane) throws IOException {
-    // The search is slow only for a program.
+  synchronized void warnOf(CrashableRun run) {
+    // Each run of a program has the same limits.
     if ((warnings.isEmpty() || run instanceof RecordedRun)
         && warnings.size() < MAX_WARNINGS
         && max > 0
         && kept().stream().noneMatch(FailingState::fails)) {
       String where = "%s on %s: ".formatted(run.log().variant(), run.testedFs().type().text());
-      run.warning(lane).map(where::concat).ifPresent(warnings::add);
+      run.warning().map(where::concat).ifPresent(warnings::add);
     }
   }
 
@@ -195,7 +195,7 @@ final class SmallestFailures {
         .variant(run.log().variant())
         .crashClass(state.crashClass())
         .fileSystem(run.testedFs().type().text())
-        .found(verdict.text())
+        .found(conditions(run, state) + verdict.text())
         .lsn(verdict.found().valid() ? verdict.found().lsn() + 1 : null)
         .position(
             "before device event %s of %s, %s records acknowledged"
@@ -204,6 +204,14 @@ final class SmallestFailures {
         .dropped(dropped(trace, state))
         .replay(replay)
         .build();
+  }
+
+  /** Says how the disk of a state differs from the usual test disk. */
+  private static String conditions(CrashableRun run, CrashState state) {
+    if (FuaCrashes.needsFua(run.trace(), state)) {
+      return "on a disk with FUA, such as NVMe, where a direct `O_DSYNC` write flushes no other write, ";
+    }
+    return HiddenReplacements.areShownBy(run.testedFs()) ? "on " + HiddenReplacements.WHERE + ", " : "";
   }
 
   private static String dropped(BlockTrace trace, CrashState state) {

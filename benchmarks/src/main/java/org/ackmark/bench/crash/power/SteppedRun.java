@@ -11,37 +11,14 @@ import org.ackmark.bench.crash.step.Stepper;
 import org.ackmark.results.verdict.Gap;
 
 /**
- * A recorded run in which the file system was synced between the steps of a driver. Immutable.
+ * A recorded run in which the file system was synced between the steps of its subject. Immutable.
  *
  * @param states a crash after each of those syncs, in order
  * @param gap why the run did not show all steps; empty if it did
  */
-record SteppedRun(DriverRun run, List<CrashState> states, Optional<Gap> gap) {
-  /** Records a run. Blocks until its power was cut. */
-  static SteppedRun record(DriverRuns runs, Writeback writeback)
-      throws IOException, InterruptedException {
-    List<Long> syncedNs = Collections.synchronizedList(new ArrayList<>());
-    AtomicReference<Optional<Gap>> gap = new AtomicReference<>();
-    AtomicLong pausedNs = new AtomicLong();
-    DriverRun run =
-        runs.record((directory, recording, history, traced) -> {
-          try (SyncProcess syncs = new SyncProcess(directory, runs.prepared().type());
-              Stepper stepper =
-                  new Stepper(
-                      directory,
-                      (previous, next) -> {
-                        if (previous != null && writeback.isDue(previous, next)) {
-                          writeback.sync(syncs, previous);
-                          syncedNs.add(System.nanoTime());
-                        }
-                        return true;
-                      })) {
-            traced.run(gate -> gap.set(runs.rehearsed().run(directory, history, gate, stepper)));
-            stepper.finish();
-            recording.cut();
-            pausedNs.set(stepper.pausedNs());
-          }
-        });
+record SteppedRun(CrashableRun run, List<CrashState> states, Optional<Gap> gap) {
+  /** Returns a run whose file system was synced at these times. */
+  static SteppedRun of(CrashableRun run, List<Long> syncedNs, Optional<Gap> gap) {
     BlockTrace trace = run.trace();
     List<CrashState> states =
         syncedNs.stream()
@@ -50,6 +27,6 @@ record SteppedRun(DriverRun run, List<CrashState> states, Optional<Gap> gap) {
             .map(cut -> CrashState.at(trace, cut, CrashState.Shape.KEPT))
             .toList();
 
-    return new SteppedRun(run.pausedFor(pausedNs.get()), states, gap.get());
+    return new SteppedRun(run, states, gap);
   }
 }

@@ -17,12 +17,14 @@ interface Surroundings {
   long MAX_QUIET_NS = 20_000_000_000L;
 
   Surroundings QUIET =
-      (_, _, acks, writing) -> {
-        long startNs = System.nanoTime();
-        BooleanSupplier enough =
-            () -> System.nanoTime() - startNs > MAX_QUIET_NS && acks.isLively();
-        writing.run(new Supervision(CallGate.OPEN, /* mayFail= */ false, enough), () -> {});
-      };
+      (_, _, acks, writing) ->
+          writing.run(new Supervision(CallGate.OPEN, /* mayFail= */ false, tooLong(acks)), () -> {});
+
+  /** Returns a test of whether a run that begins now should end before its load is written. */
+  static BooleanSupplier tooLong(AcknowledgementTimes acks) {
+    long startNs = System.nanoTime();
+    return () -> System.nanoTime() - startNs > MAX_QUIET_NS && acks.isLively();
+  }
 
   /** Lets the log write its load, and then cuts the power. */
   interface Writing {

@@ -1,5 +1,7 @@
 package org.ackmark.bench.crash.power;
 
+import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.machine.device.FileSystemType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,30 +20,29 @@ import org.ackmark.bench.machine.trace.FileCall;
  *
  * @param states in the order of their cuts; never empty
  */
-record TornAppends(DriverRun run, List<CrashState> states) {
+record TornAppends(CrashableRun run, List<CrashState> states) {
   private static final int BLOCK_BYTES = 4096;
   private static final int WANTED = 2;
   private static final int CANDIDATES = 6;
   private static final int MAX_OPERATIONS = 2_000;
 
   /**
-   * Records a run that is long enough to append across a few blocks. Empty if the program does not
-   * append, or if no such crash tears an append, as on xfs.
+   * Records a run that is long enough to append across a few blocks. Empty if the subject does not append, or if no such crash tears an append, as on xfs.
    *
-   * @param sample an earlier run, which shows how the program writes
+   * @param sample an earlier run, which shows how the subject writes
    */
-  static Optional<TornAppends> of(DriverRuns runs, DriverRun sample)
+  static Optional<TornAppends> of(ShortRuns runs, CrashableRun sample)
       throws IOException, InterruptedException {
     long appendedBytes = appends(sample).stream().mapToLong(FileCall::length).sum();
-    if (appendedBytes == 0) {
+    if (appendedBytes == 0 || sample.testedFs().type() != FileSystemType.EXT4 || CallGate.obstacle().isPresent()) {
       return Optional.empty();
     }
-    long sampled = Math.max(1, sample.history().acknowledgements().size());
+    long sampled = Math.max(1, sample.acknowledged(System.nanoTime()));
     int operations =
         Math.clamp(
             Math.ceilDiv((WANTED + 1) * BLOCK_BYTES * sampled, appendedBytes), 10, MAX_OPERATIONS);
-    SteppedRun stepped = SteppedRun.record(runs.withOperations(operations), new AfterEachWrite());
-    DriverRun run = stepped.run();
+    SteppedRun stepped = runs.withOperations(operations).stepped( new AfterEachWrite());
+    CrashableRun run = stepped.run();
     List<CrashState> torn = new ArrayList<>();
     List<FileCall> crossing =
         appends(run).stream().filter(TornAppends::crossesABlock).limit(CANDIDATES).toList();
@@ -60,8 +61,8 @@ record TornAppends(DriverRun run, List<CrashState> states) {
     return torn.isEmpty() ? Optional.empty() : Optional.of(new TornAppends(run, torn));
   }
 
-  /** Returns the writes that begin where the previous one to their file has ended. */
-  private static List<FileCall> appends(DriverRun run) {
+  /** Returns the writes that begin where the previous one to their file has ended, or may do so. */
+  private static List<FileCall> appends(CrashableRun run) {
     Map<Long, Long> ends = new HashMap<>();
     List<FileCall> appends = new ArrayList<>();
     for (FileCall call : run.calls().list()) {
@@ -70,7 +71,7 @@ record TornAppends(DriverRun run, List<CrashState> states) {
           && !call.path().startsWith("/")
           && call.offset() != FileCall.UNKNOWN) {
         Long end = ends.put(call.file(), call.offset() + call.length());
-        if (end != null && end == call.offset() && end % BLOCK_BYTES != 0) {
+        if ((end == null || end == call.offset()) && call.offset() % BLOCK_BYTES != 0) {
           appends.add(call);
         }
       }

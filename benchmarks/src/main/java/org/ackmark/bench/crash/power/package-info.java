@@ -20,6 +20,9 @@
  * other crash state represents a power loss. {@code ControlCrashes} simulates crashes with a known
  * outcome, to verify that the test can detect data loss.
  *
+ * <p>Logs, drivers and commands all offer {@code ShortRuns}, in which {@code CrashesBetweenSteps}
+ * pauses them and {@code CrashesAfterRecovery} restarts them.
+ *
  * <p>{@code DiskFaultLab} uses the same emulated devices to inject disk faults while a program
  * runs. Each run injects one {@code DiskFault} at a point chosen by {@code FaultTiming}, and checks
  * only one or two disk images.

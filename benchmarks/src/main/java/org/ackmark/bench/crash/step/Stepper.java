@@ -44,7 +44,7 @@ public final class Stepper implements AutoCloseable {
 
   /** Returns the gate through which to start the program, with or without io_uring. */
   public CallGate addTo(CallGate gate, boolean allowsRing) {
-    return gate.and(EnumSet.allOf(SystemCall.class), call -> admits(call, allowsRing));
+    return gate.and(SystemCall.changing(), call -> admits(call, allowsRing));
   }
 
   private synchronized boolean admits(PausedCall call, boolean allowsRing) {

@@ -1,5 +1,7 @@
 package org.ackmark.bench.machine.pause;
 
+import java.util.Set;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 
@@ -64,6 +66,13 @@ public enum SystemCall {
   MMAP(9, 222, 4),
   IO_SUBMIT(209, 2, -1),
   IO_URING_SETUP(425, 425, -1),
+  STAT(4, -1, -1, 0),
+  NEWFSTATAT(262, 79, -1, 1),
+  STATX(332, 291, -1, 1),
+  READ(0, 63, 0),
+  PREAD64(17, 67, 0),
+  READV(19, 65, 0),
+  PREADV(295, 69, 0),
   /** Any call of a 32-bit program, whose calls have other numbers. */
   FOREIGN(-1, -1, -1);
 
@@ -79,6 +88,11 @@ public enum SystemCall {
     this.arm = arm;
     this.descriptor = descriptor;
     this.paths = List.of(paths);
+  }
+
+  /** Returns the calls that do more than read a file or its attributes. */
+  public static Set<SystemCall> changing() {
+    return EnumSet.complementOf(EnumSet.range(STAT, PREADV));
   }
 
   /** Returns its number on this machine, or -1. */

@@ -157,7 +157,10 @@ final class DataRules {
       }
       boolean synced = (file.flags & DescriptorRules.O_DSYNC) != 0;
       call.flag(Flag.SYNCED, synced || (rwf & (RWF_DSYNC | RWF_SYNC)) != 0);
-      call.flag(Flag.DIRECT, (file.flags & call.architecture.direct()) != 0);
+      boolean direct = (file.flags & call.architecture.direct()) != 0;
+      boolean fully = (file.flags & DescriptorRules.O_SYNC_ALONE) != 0 || (rwf & RWF_SYNC) != 0;
+      call.flag(Flag.DIRECT, direct);
+      call.flag(Flag.FLUSHES_CACHE, direct && fully);
       call.flag(Flag.HIDDEN_FLAGS, file.flagsHidden);
       call.report(Kind.WRITE, file.name, start, written);
     };

@@ -14,6 +14,7 @@ import org.ackmark.bench.machine.trace.FileCall.Kind;
 final class DescriptorRules {
   static final int O_APPEND = 0x400;
   static final int O_DSYNC = 0x1000; // is part of O_SYNC
+  static final int O_SYNC_ALONE = 0x100000; // its other part
 
   private static final int O_CREAT = 0x40;
   private static final int O_EXCL = 0x80;

@@ -83,6 +83,8 @@ public record FileCall(
   public enum Flag {
     /** The write syncs its own range: {@code O_SYNC}, {@code O_DSYNC} or their {@code RWF_}. */
     SYNCED,
+    /** The direct write has {@code O_SYNC}, and not only {@code O_DSYNC}, so it never uses FUA. */
+    FLUSHES_CACHE,
     /** The file was opened with {@code O_DIRECT}. */
     DIRECT,
     /** The file is known to be a directory. */

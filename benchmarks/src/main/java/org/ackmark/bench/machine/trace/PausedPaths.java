@@ -28,7 +28,7 @@ import org.ackmark.bench.machine.pause.SystemCall;
  */
 final class PausedPaths {
   private static final Map<String, SystemCall> CALLS =
-      Arrays.stream(SystemCall.values())
+      SystemCall.changing().stream()
           .filter(
               call -> !call.pathArguments().isEmpty() && CallResolver.calls().contains(call.text()))
           .collect(Collectors.toUnmodifiableMap(SystemCall::text, call -> call));

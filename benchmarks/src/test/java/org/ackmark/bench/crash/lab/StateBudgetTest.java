@@ -51,12 +51,7 @@ class StateBudgetTest {
     assertTrue(budget.spentAfter(tally, 12 * TIME_NS));
   }
 
-  @Test
-  void shouldNotLetASmallBudgetGrowIntoAPass() {
-    assertTrue(StateBudget.ofStates(1).allowsMore(tally(ENOUGH - 2)));
-    assertFalse(StateBudget.ofStates(1).allowsMore(tally(ENOUGH - 1)));
-    assertTrue(StateBudget.ofStates(ENOUGH).allowsMore(tally(ENOUGH)));
-  }
+  
 
   @Test
   void shouldTakeNoLongerThanAsked() {

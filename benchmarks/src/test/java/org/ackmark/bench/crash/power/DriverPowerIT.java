@@ -1,5 +1,7 @@
 package org.ackmark.bench.crash.power;
 
+import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.bench.machine.trace.RecordedCalls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -232,7 +234,7 @@ class DriverPowerIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldWarnOfADirectWriteThatOnlyTheLackOfFuaSaves(boolean syncs) throws Exception {
+  void shouldCatchADirectWriteThatOnlyTheLackOfFuaSaves(boolean syncs) throws Exception {
     Path source = Path.of(DriverPowerIT.class.getResource("direct.py").toURI());
     Driver driver =
         Driver.of(
@@ -244,7 +246,10 @@ class DriverPowerIT {
     DriverRun run = DriverRuns.of(driver, harness).next();
     assumeTrue(run.calls().missing().isEmpty(), "SKIPPED: " + run.calls().missing());
 
-    assertEquals(syncs, run.warning(harness.lanes().first()).isEmpty());
+    PowerTally tally = newTally();
+    tally.beginRun();
+    tally.checkWithFua(run);
+    assertEquals(!syncs, tally.isBroken(CrashClass.POWER));
   }
 
   /** Alone, the command ends before ext4 has written anything, and no state has the file. */
@@ -272,16 +277,43 @@ class DriverPowerIT {
             .withCommands(new Commands("", "true", ends ? 60_000_000_000L : 50_000_000, true));
     DriverRun run = DriverRuns.of(driver, harness).next();
     assumeTrue(run.calls().missing().isEmpty(), "SKIPPED: " + run.calls().missing());
-    assertEquals(ends, run.warning(harness.lanes().first()).isEmpty());
+    assertEquals(ends, run.warning().isEmpty());
   }
 
   @Test
-  void shouldNotPassSilentlyWithoutATrace() throws Exception {
-    DriverRun run = DriverRuns.of(command("true"), harness).next();
-    DriverRun untraced =
-        new DriverRun.Printed(run.driver(), run.held(), run.history().lines(), 0, null, null, null)
-            .on(run.testedFs(), run.trace());
-    assertTrue(untraced.warning(harness.lanes().first()).orElseThrow().contains("were not tested"));
+  void shouldNotPassWithoutATrace() throws Exception {
+    DriverRuns traced = DriverRuns.of(command("date >new; sync new; mv new f"), harness);
+    PowerTrial.Runs untraced =
+        new PowerTrial.Runs() {
+          @Override
+          public CrashedLog log() {
+            return traced.log();
+          }
+
+          @Override
+          public CrashableRun next() throws IOException, InterruptedException {
+            return traced.next().withCalls(RecordedCalls.none("no tracefs"));
+          }
+
+          @Override
+          public Optional<DriverRuns> program() {
+            return traced.program();
+          }
+
+          @Override
+          public Optional<ShortRuns> shortRuns() {
+            return traced.shortRuns();
+          }
+
+          @Override
+          public PowerTrial.Runs mountedWith(String options) {
+            return traced.mountedWith(options);
+          }
+        };
+    CrashNotes notes = new CrashNotes(_ -> {}, _ -> {});
+    new PowerTrial(harness, new SmallestFailures(folder, 0), new SplittableRandom(SEED))
+        .run(untraced, StateBudget.ofStates(1), notes);
+    assertTrue(notes.rows().getLast().gap().reason().contains("no tracefs"));
   }
 
   @ParameterizedTest

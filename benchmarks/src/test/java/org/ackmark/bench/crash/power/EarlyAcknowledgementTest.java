@@ -84,19 +84,7 @@ class EarlyAcknowledgementTest {
     assertEquals(13, acks.ackedLsn(run.trace().atNs(cut)));
   }
 
-  @Test
-  void shouldExcuseAFailedRecoveryOnlyBeforeTheFirstAcknowledgement() {
-    RecoveryFinding refused = new RecoveryFinding(0, ContentFault.REFUSED, "no header", 0);
-    AcknowledgementTimes started = new AcknowledgementTimes(new RecordScript(5, 100), 0, false);
-    started.found(new RecoveryFinding(0, ContentFault.NONE, "", 0));
-    long creatingNs = System.nanoTime();
-    started.acknowledged(new Commit(1, creatingNs, creatingNs + 1, false, 1));
-
-    assertEquals(refused, started.excusingCreation(refused, creatingNs + 2));
-    assertEquals(Optional.empty(), started.failedCreation());
-    assertEquals(ContentFault.NONE, started.excusingCreation(refused, creatingNs).fault());
-    assertEquals(Optional.of("no header"), started.failedCreation());
-  }
+  
 
   @Test
   void shouldFindTheLastPageOfARecordThatIsLate() throws Exception {

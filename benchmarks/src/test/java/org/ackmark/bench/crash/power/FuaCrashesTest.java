@@ -47,7 +47,7 @@ class FuaCrashesTest {
   private List<CrashState> states() {
     events.add(new DeviceEvent.Cut(ACK_NS + 1));
     return new FuaCrashes(new BlockTrace(PagedImage.ofSize(4 * BLOCK), events), calls)
-        .suspects(ns -> ns >= ACK_NS ? 1 : 0).stream().map(FuaCrashes.Suspect::state).toList();
+        .states(ns -> ns >= ACK_NS ? 1 : 0);
   }
 
   @Test
@@ -77,6 +77,22 @@ class FuaCrashesTest {
     flush(150);
     write(200, 1, true);
 
+    assertEquals(List.of(), states());
+  }
+
+  @Test
+  void shouldKeepADirectWriteBeforeOneWithOSync() {
+    write(100, 1, false);
+    write(200, 1, true);
+    calls.add(calls.removeLast().withFlags(Set.of(Flag.DIRECT, Flag.SYNCED, Flag.FLUSHES_CACHE)));
+    assertEquals(List.of(), states());
+  }
+
+  @Test
+  void shouldKeepADirectWriteIfAnotherThreadsSyncSharedTheFlush() {
+    write(100, 1, false);
+    write(200, 1, true);
+    calls.add(calls.getLast().with().kind(FileCall.Kind.SYNC).flags(Set.of()).thread(2).build());
     assertEquals(List.of(), states());
   }
 

@@ -69,6 +69,11 @@ class PowerTrialIT {
     }
 
     @Override
+    public long acknowledged(long atNs) {
+      return 1;
+    }
+
+    @Override
     public StateVerdict refused(CrashState state, RecoveryFinding why) {
       return new StateVerdict(why, 1);
     }
@@ -135,6 +140,11 @@ class PowerTrialIT {
                 new FakeRun(
                     log(), harness.testedFs(), recorded, loses, new CopyOnWriteArrayList<>()));
             return made.getLast();
+          }
+
+          @Override
+          public PowerTrial.Runs mountedWith(String options) {
+            throw new AssertionError("these runs replace no file");
           }
 
           @Override

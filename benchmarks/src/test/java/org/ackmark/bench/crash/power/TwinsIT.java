@@ -1,5 +1,7 @@
 package org.ackmark.bench.crash.power;
 
+import org.ackmark.results.crash.LossTable;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -115,11 +117,25 @@ class TwinsIT extends SharedHarness {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldWarnOfAnUnsyncedRenameThatExt4Hides(boolean syncs) throws Exception {
+  void shouldFailAnUnsyncedRenameThatExt4HidesOnlyIfTheFileMatters(boolean matters) throws Exception {
     assumeTrue(harness.testedFs().type() == FileSystemType.EXT4, "SKIPPED: only ext4 hides it");
-    String run = "echo new >t; %s mv t f".formatted(syncs ? "sync t;" : "");
-    cutPower(command("echo old >f", run, "grep -x -e old -e new f"));
-    assertEquals(!syncs, notes.warnings().stream().anyMatch(it -> it.contains("--fs xfs")));
+    String check = "grep -x -e old -e new " + (matters ? "f" : "g");
+    CrashRow row = cutPower(command("echo old | tee f >g", "echo new >t; mv t f", check));
+    assertVerdict(matters ? CrashVerdict.BROKEN : CrashVerdict.KEPT, row);
+    String said = matters ? notes.failures().getFirst().found() : notes.covered().getLast();
+    assertTrue(said.contains(HiddenReplacements.WHERE), said);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldRunACommandAgainAfterItsAppendWasTorn(boolean repairs) throws Exception {
+    assumeTrue(harness.testedFs().type() == FileSystemType.EXT4, "SKIPPED: only ext4 tears so");
+    String repair = "truncate -s $(head -n $(wc -l <log) log | wc -c) log; ";
+    String run = (repairs ? repair : "") + "printf 'new%0200d\\n' 0 >>log; sync log";
+    String check = "[ $ACKMARK_DONE = 0 ] || tail -1 log | grep -aqx 'new0*'";
+    CrashRow row = cutPower(command("printf '%04000d\\n' 0 >log", run, check));
+    assertVerdict(repairs ? CrashVerdict.KEPT : CrashVerdict.BROKEN, row);
+    assertTrue(notes.covered().contains(LossTable.TORN_APPEND));
   }
 
   @Test
@@ -216,13 +232,26 @@ class TwinsIT extends SharedHarness {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"state", "other"})
-  void shouldWarnOnlyOfDataElsewhereThatTheCheckReads(String read) throws Exception {
-    Files.writeString(outside.resolve(read), "old");
-    String run = "echo new >%s/state; %s".formatted(outside, REPLACE);
-    cutPower(command("", run, "grep -q . " + outside.resolve(read)));
-    assertEquals(
-        read.equals("state"),
-        notes.warnings().stream().anyMatch(it -> it.contains("outside the test directory")));
+  @CsvSource({
+    "state, grep -q . %s, true",
+    "state, test -s %s, true",
+    "state, read -r _ <>%s, true",
+    "log, cat %1$s >&2; echo checked >>%1$s, false",
+    "app.pid, read -r _ <%s, false"
+  })
+  void shouldNotJudgeAProgramWhoseCheckNeedsDataElsewhere(String name, String use, boolean needed)
+      throws Exception {
+    Path file = Files.writeString(outside.resolve(name), "old\n");
+    String run = "echo new >%s; %s".formatted(file, REPLACE);
+    DriverRuns runs = DriverRuns.of(command("", run, use.formatted(file)), harness);
+    if (needed) {
+      notes = new CrashNotes(_ -> {}, _ -> {});
+      new PowerTrial(harness, new SmallestFailures(outside, 1), new SplittableRandom(SEED))
+          .run(runs, StateBudget.ofStates(1), notes);
+      assertVerdict(CrashVerdict.SKIPPED, notes.rows().getLast());
+      assertTrue(notes.rows().getLast().reason().contains(file.toString()));
+    } else {
+      assertDoesNotThrow(runs::next);
+    }
   }
 }

@@ -1,0 +1,17 @@
+package org.ackmark.bench.crash.power;
+
+import org.ackmark.results.verdict.Gap;
+import java.io.IOException;
+
+/** Thrown if a program's check depends on files that no crash or fault of the test disk touches. */
+final class DataOutsideException extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  DataOutsideException(String files) {
+    super("the check reads %s, which the program changes outside the test disk".formatted(files));
+  }
+
+  Gap gap() {
+    return new Gap(getMessage(), "let it keep its data in the test directory");
+  }
+}
