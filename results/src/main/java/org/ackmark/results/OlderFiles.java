@@ -1,11 +1,11 @@
 package org.ackmark.results;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Recovers the facts that older files hold only as English, or in a command line. No other code may

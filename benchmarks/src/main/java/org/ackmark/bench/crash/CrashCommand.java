@@ -219,7 +219,7 @@ public final class CrashCommand extends RecordingCommand {
     if (!answer.complete() && !(verdict instanceof Verdict.Failed)) {
       return ExitCode.INTERRUPTED;
     }
-    return  ExitCode.of(verdict, ExitCode.DATA_LOST);
+    return ExitCode.of(verdict, ExitCode.DATA_LOST);
   }
 
   /** Returns the options, after naming those that have no effect. */

@@ -56,8 +56,6 @@ record CrashOptions(
     return new CrashAnswer(result, classes, status == RunStatus.COMPLETE);
   }
 
-  
-
   List<? extends Lab.Subject> anySubjects() {
     return driver.isPresent() ? List.of(driver.get()) : subjects;
   }
@@ -72,6 +70,8 @@ record CrashOptions(
     long least = driver.isPresent() ? CrashOutcome.MIN_STATES : 1;
     return timeNs.isPresent()
         ? CrashExtent.QUICK.budget(crashClass, logs).forAVerdict()
-        : states.map(count -> StateBudget.ofStates(Math.max(least, count))).orElseGet(() -> extent.budget(crashClass, logs));
+        : states
+            .map(count -> StateBudget.ofStates(Math.max(least, count)))
+            .orElseGet(() -> extent.budget(crashClass, logs));
   }
 }

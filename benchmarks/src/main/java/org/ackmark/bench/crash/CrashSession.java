@@ -175,7 +175,7 @@ final class CrashSession implements Experiment {
           .forEach(notes::add);
       earlier.controls().forEach(notes::add);
       earlier.warnings().forEach(notes::warn);
- earlier.covered().forEach(notes::cover);
+      earlier.covered().forEach(notes::cover);
     }
     notes.confirm();
   }

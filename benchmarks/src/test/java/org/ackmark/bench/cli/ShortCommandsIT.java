@@ -54,9 +54,10 @@ class ShortCommandsIT {
 
   @Test
   void shouldFindNoLossAfterKillingALog() throws IOException {
-    String table =
-        succeed("crash --class kill --variant group --states 2 --seed 1 --dir DATA --out OUT");
-    assertTrue(table.matches("(?s).*group +none +(none|too few).*"), table);
+    Invocation ended =
+        Invocation.of(arguments("crash --class kill --variant group --states 2 --seed 1 --dir DATA --out OUT"));
+    assertEquals(3, ended.code(), ended::toString);
+    assertTrue(ended.out().matches("(?s)Inconclusive.*group +none +too few.*"), ended::toString);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package org.ackmark.bench.crash;
 
-import org.ackmark.results.verdict.StoredVerdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -19,6 +18,7 @@ import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.Spread;
+import org.ackmark.results.verdict.StoredVerdict;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
@@ -98,7 +98,8 @@ class CrashCommandTest {
   @Test
   void shouldNotKeepAPassWhoseCounterexampleAnOlderReleaseOnlyWarnedOf() {
     CrashRow kept = row(Variant.GROUP, 0);
-    CrashResult result = result(CrashRow.of(kept.log(), CrashClass.POWER, "ext4", kept.outcome()), true);
+    CrashResult result =
+        result(CrashRow.of(kept.log(), CrashClass.POWER, "ext4", kept.outcome()), true);
     CrashResult passed = result.with(new CrashAnswer(result, Set.of(), true).verdict());
     CrashResult refuted = passed.with(List.of("group on ext4: a device with FUA can lose a write"));
     assertFalse(refuted.rows().getFirst().judged().passed());
@@ -115,8 +116,8 @@ class CrashCommandTest {
         result(CrashRow.of(kept.log(), CrashClass.KILL, "ext4", kept.outcome()), true);
     assertFalse(new CrashAnswer(killed, Set.of(), true).verdict().passed());
     assertEquals(
-        "group kept its guarantee in all 800 crash states (kill) on ext4, after up to 500 writes; power"
-            + " loss not tested",
+        "group kept its guarantee in all 800 crash states (kill) on ext4, after up to 500 writes;"
+            + " power loss not tested",
         new CrashAnswer(killed, Set.of(CrashClass.KILL), true).verdict().sentence());
   }
 

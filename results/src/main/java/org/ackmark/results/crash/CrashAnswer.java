@@ -1,6 +1,5 @@
 package org.ackmark.results.crash;
 
-import org.ackmark.results.text.Phrases;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -8,6 +7,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.text.Phrases;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.Verdict;
@@ -35,8 +35,6 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
     }
     return Verdict.passIf(Needed.class, this::gap, tried());
   }
-
-  
 
   private Optional<Gap> gap(Needed needed) {
     return switch (needed) {
@@ -108,7 +106,11 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
             .map(CrashClass::label)
             .collect(Collectors.joining(", "));
     String states =
-        "%s (%s) on %s".formatted(Quantities.count(sum(CrashOutcome::statesDistinct), "crash state"), crashes, fileSystems());
+        "%s (%s) on %s"
+            .formatted(
+                Quantities.count(sum(CrashOutcome::statesDistinct), "crash state"),
+                crashes,
+                fileSystems());
     if (result.hasCheck()) {
       return "the check passed in all " + states;
     }
@@ -131,7 +133,8 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
         "and",
         result.rows().stream()
             .filter(CrashRow::hasVerdict)
-            .map(row -> row.crashClass() == CrashClass.SIMULATED ? "a simulated disk" : row.fileSystem())
+            .map(row ->
+                row.crashClass() == CrashClass.SIMULATED ? "a simulated disk" : row.fileSystem())
             .distinct()
             .toList());
   }

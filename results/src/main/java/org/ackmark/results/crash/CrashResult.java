@@ -1,21 +1,21 @@
 package org.ackmark.results.crash;
 
-import org.ackmark.results.verdict.Gap;
-import java.util.Optional;
-import org.ackmark.results.OlderFiles;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Observation;
+import org.ackmark.results.OlderFiles;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
 import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.StoredVerdict;
 import org.ackmark.results.verdict.Verdict;
 
@@ -94,7 +94,8 @@ public record CrashResult(
     return rows.stream().map(row -> row.lacking(refutation(row, warnings))).toList();
   }
 
-  private static StoredVerdict refuted(StoredVerdict pass, List<CrashRow> rows, List<String> warnings) {
+  private static StoredVerdict refuted(
+      StoredVerdict pass, List<CrashRow> rows, List<String> warnings) {
     return Gap.first(rows.stream().map(row -> refutation(row, warnings)).toList())
         .map(gap -> StoredVerdict.of(new Verdict.NotJudged(gap)))
         .orElse(pass);
@@ -103,7 +104,8 @@ public record CrashResult(
   private static Optional<Gap> refutation(CrashRow row, List<String> warnings) {
     return warnings.stream()
         .filter(_ -> row.crashClass() == CrashClass.POWER)
-        .flatMap(it -> OlderFiles.counterexample(it, row.log().variant(), row.fileSystem()).stream())
+        .flatMap(
+            it -> OlderFiles.counterexample(it, row.log().variant(), row.fileSystem()).stream())
         .findFirst()
         .map(found -> new Gap(found, "repeat the test"));
   }

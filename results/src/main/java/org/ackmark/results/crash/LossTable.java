@@ -95,8 +95,9 @@ public final class LossTable {
   private List<String> notCovered() {
     List<String> gaps = new ArrayList<>();
     gaps.add("a missing sync of a new file's directory, which a file system can hide");
-    if (result.hasCheck() && result.covered().stream().noneMatch(it -> it.startsWith(WRITING_AFTER))) {
- gaps.add("running the command again after a crash");
+    if (result.hasCheck()
+        && result.covered().stream().noneMatch(it -> it.startsWith(WRITING_AFTER))) {
+      gaps.add("running the command again after a crash");
     } else if (!result.covered().contains(TORN_APPEND)) {
       gaps.add(TORN_APPEND + ", since no crash left one (a power loss on ext4 can)");
     }

@@ -1,23 +1,23 @@
 package org.ackmark.bench.crash.driver;
 
-import java.util.TreeSet;
-import java.util.Set;
-import java.util.Optional;
-import java.util.EnumSet;
-import java.nio.file.Path;
-import java.nio.file.InvalidPathException;
-import java.util.HashSet;
-import java.util.regex.Pattern;
-import java.util.List;
-import java.util.stream.Stream;
-import java.time.Instant;
-import org.apache.commons.io.function.IOFunction;
-import org.ackmark.bench.machine.pause.PausedCall;
-import org.ackmark.bench.machine.pause.CallGate;
-import org.ackmark.bench.machine.pause.SystemCall;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.machine.pause.PausedCall;
+import org.ackmark.bench.machine.pause.SystemCall;
+import org.apache.commons.io.function.IOFunction;
 
 /**
  * Finds the files outside the test disk that changed during a run, and on which its check depends.
@@ -62,7 +62,8 @@ public final class OutsideFiles {
     if (CallGate.obstacle().isPresent()) {
       return List.of();
     }
-    Optional<Answer> usual = copies.lend(directory -> check(directory, call -> note(call, directory)));
+    Optional<Answer> usual =
+        copies.lend(directory -> check(directory, call -> note(call, directory)));
     List<Path> files = lasting();
     if (files.isEmpty()) {
       return files;
@@ -98,7 +99,9 @@ public final class OutsideFiles {
   }
 
   private synchronized boolean note(PausedCall call, Path directory) {
-    target(call).filter(file -> isChangedOutside(file, directory)).ifPresent(file -> add(file, call));
+    target(call)
+        .filter(file -> isChangedOutside(file, directory))
+        .ifPresent(file -> add(file, call));
     return true;
   }
 

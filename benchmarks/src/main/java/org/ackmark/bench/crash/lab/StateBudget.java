@@ -82,8 +82,6 @@ public record StateBudget(long states, long timeNs, Clock clock, BooleanSupplier
     return states >= CrashOutcome.MIN_STATES;
   }
 
-  
-
   /** Returns whether the budget is spent, for a tally that began at {@code startNs}. */
   public boolean spent(CrashTally tally, long startNs) {
     return spentAfter(tally, System.nanoTime() - startNs);

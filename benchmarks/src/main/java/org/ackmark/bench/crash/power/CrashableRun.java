@@ -1,6 +1,5 @@
 package org.ackmark.bench.crash.power;
 
-import org.ackmark.bench.machine.trace.RecordedCalls;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import org.ackmark.bench.crash.driver.Confirmation;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.Symptom;
+import org.ackmark.bench.machine.trace.RecordedCalls;
 import org.ackmark.results.Reason;
 import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CrashedLog;

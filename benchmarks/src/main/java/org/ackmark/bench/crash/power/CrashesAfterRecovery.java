@@ -1,6 +1,5 @@
 package org.ackmark.bench.crash.power;
 
-import org.ackmark.results.crash.CrashedLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
-import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.LossTable;
 import org.ackmark.results.verdict.Gap;
 
@@ -23,15 +22,15 @@ import org.ackmark.results.verdict.Gap;
  * @param maxRestarts the most crashes from which it goes on
  */
 record CrashesAfterRecovery(
- ShortRuns runs, int maxRestarts, PowerTally tally, SplittableRandom random, CrashNotes notes) {
+    ShortRuns runs, int maxRestarts, PowerTally tally, SplittableRandom random, CrashNotes notes) {
   private static final int OPERATIONS = 30; // such a flaw shows in the first ones
   private static final int STATES = 6; // of each further run
 
   private record Start(CrashableRun run, CrashState state, boolean tearsAppend) {}
 
   /**
-   * Blocks until all are checked, or one has failed, or the time is over. Skips a command that
-   * does not work a second time.
+   * Blocks until all are checked, or one has failed, or the time is over. Skips a command that does
+   * not work a second time.
    *
    * @return why some were left out; empty if none was
    */
@@ -92,7 +91,10 @@ record CrashesAfterRecovery(
 
   /** Returns false if the crash has damaged the file system, or the recovery fails. */
   private boolean goOn(ShortRuns brief, Start start) throws IOException, InterruptedException {
-    if (runs.harness().lanes().first().isDamaged(new TracePlayer(start.run.trace()).image(start.state))) {
+    if (runs.harness()
+        .lanes()
+        .first()
+        .isDamaged(new TracePlayer(start.run.trace()).image(start.state))) {
       return false;
     }
     Optional<ShortRuns> recovered = brief.after(start.run, start.state);

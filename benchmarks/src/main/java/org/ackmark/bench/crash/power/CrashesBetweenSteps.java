@@ -36,7 +36,7 @@ record CrashesBetweenSteps(ShortRuns runs, PowerTally tally, long maxCommits, lo
    * @return why states were left out; empty if none was
    */
   Optional<Gap> run(BooleanSupplier overdue) throws IOException, InterruptedException {
-    
+
     Optional<Gap> obstacle = RehearsedDriver.obstacle();
     if (obstacle.isPresent()) {
       return obstacle;
@@ -48,8 +48,7 @@ record CrashesBetweenSteps(ShortRuns runs, PowerTally tally, long maxCommits, lo
       withinSyncs(overdue);
     }
     long required = journal.get().required();
-    return gap
-        .or(() -> outOfTime(overdue))
+    return gap.or(() -> outOfTime(overdue))
         .or(() ->
             Gap.unless(
                 !runs.ends() || required <= maxCommits,
@@ -87,7 +86,7 @@ record CrashesBetweenSteps(ShortRuns runs, PowerTally tally, long maxCommits, lo
 
   private Optional<Gap> writeBack(List<Integer> files, BooleanSupplier overdue)
       throws IOException, InterruptedException {
-    
+
     List<Supplier<Writeback>> kinds = new ArrayList<>();
     kinds.add(() -> new Writeback.AllFiles(runs.sample()));
     int some = runs.ends() ? FILES_OF_COMMAND : FILES_IF_ENDLESS;
@@ -107,9 +106,9 @@ record CrashesBetweenSteps(ShortRuns runs, PowerTally tally, long maxCommits, lo
 
   private Optional<Gap> crash(Supplier<Writeback> kind, BooleanSupplier overdue)
       throws IOException, InterruptedException {
-    SteppedRun run = runs.stepped( kind.get());
+    SteppedRun run = runs.stepped(kind.get());
     for (int attempt = 1; attempt < RehearsedDriver.ATTEMPTS && run.gap().isPresent(); attempt++) {
-      run = runs.stepped( kind.get());
+      run = runs.stepped(kind.get());
     }
     if (run.gap().isPresent()) {
       return run.gap();

@@ -3,13 +3,10 @@ package org.ackmark.bench.crash.power;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -131,8 +128,7 @@ record DriverRun(
           "the --run command was still running after %s, so no crash after its completion was tested; increase --cut-after"
               .formatted(Quantity.ofNs(driver.commands().cutAfterNs())));
     }
-    return unpaused()
-        .or(() -> Optional.of(calls.gaps()).filter(gaps -> !gaps.isEmpty()));
+    return unpaused().or(() -> Optional.of(calls.gaps()).filter(gaps -> !gaps.isEmpty()));
   }
 
   /**
@@ -157,8 +153,6 @@ record DriverRun(
         .map(Map.Entry::getKey)
         .toList();
   }
-
-  
 
   private Optional<String> unpaused() {
     return calls.list().stream()

@@ -1,18 +1,16 @@
 package org.ackmark.bench.crash.power;
 
-import org.ackmark.bench.crash.step.StepSample;
-import org.ackmark.results.verdict.Gap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.ackmark.bench.crash.driver.Driver;
@@ -23,8 +21,8 @@ import org.ackmark.bench.crash.driver.WatchedDriver;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.WakeUpDelay;
 import org.ackmark.bench.crash.power.CrashState.Shape;
+import org.ackmark.bench.crash.step.StepSample;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.machine.trace.DirectoryListing;
 import org.ackmark.bench.machine.trace.FileCall;
@@ -33,6 +31,7 @@ import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.process.Tasks.Task;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.text.Phrases;
+import org.ackmark.results.verdict.Gap;
 
 /**
  * Records successive runs of a crash test driver. Each run starts from the files created by the
@@ -48,8 +47,8 @@ record DriverRuns(
     DirectoryListing preparedFiles,
     Map<String, String> held,
     AtomicInteger recorded,
- boolean continues)
- implements FaultedRuns, ShortRuns {
+    boolean continues)
+    implements FaultedRuns, ShortRuns {
   private static final int NAMED_FILES = 5;
   private static final long MIN_FREE_BYTES = 1 << 20;
   private static final String DISK_FULL = "No space left on device"; // the text of strerror(3)
@@ -70,13 +69,25 @@ record DriverRuns(
     RehearsedDriver rehearsed =
         made.get().driver().rehearse(action -> changed(prepared, harness, action));
     return new DriverRuns(
-        rehearsed, harness, prepared, files.get(), made.get().held(), new AtomicInteger(), /* continues= */ false);
+        rehearsed,
+        harness,
+        prepared,
+        files.get(),
+        made.get().held(),
+        new AtomicInteger(),
+        /* continues= */ false);
   }
 
   @Override
   public DriverRuns withOperations(int operations) {
     return new DriverRuns(
-        rehearsed.withOperations(operations), harness, prepared, preparedFiles, held, recorded, continues);
+        rehearsed.withOperations(operations),
+        harness,
+        prepared,
+        preparedFiles,
+        held,
+        recorded,
+        continues);
   }
 
   @Override
@@ -88,7 +99,13 @@ record DriverRuns(
   @Override
   public DriverRuns mountedWith(String options) {
     return new DriverRuns(
-        rehearsed, harness, prepared.mounted(options), preparedFiles, held, new AtomicInteger(1), continues);
+        rehearsed,
+        harness,
+        prepared.mounted(options),
+        preparedFiles,
+        held,
+        new AtomicInteger(1),
+        continues);
   }
 
   /** A driver's check recovers the files first. A command must cope with them by itself. */
@@ -102,13 +119,15 @@ record DriverRuns(
             prepared.holding(new TracePlayer(run.trace()).image(state)),
             harness,
             directory -> {
-              values.set(driver().commands() == null ? driver().recover(directory) : Optional.of(held));
+              values.set(
+                  driver().commands() == null ? driver().recover(directory) : Optional.of(held));
               files.set(DirectoryListing.of(directory));
             });
     return values
         .get()
         .map(kept ->
-            new DriverRuns(rehearsed, harness, recovered, files.get(), kept, recorded, /* continues= */ true));
+            new DriverRuns(
+                rehearsed, harness, recovered, files.get(), kept, recorded, /* continues= */ true));
   }
 
   /** A command need not work twice, so its check must first pass after two runs without a crash. */
@@ -238,7 +257,8 @@ record DriverRuns(
     AtomicLong pausedNs = new AtomicLong();
     DriverRun run =
         record((directory, recording, history, traced) -> {
-          try (SyncsAtSteps syncs = new SyncsAtSteps(directory, prepared.type(), writeback, syncedNs)) {
+          try (SyncsAtSteps syncs =
+              new SyncsAtSteps(directory, prepared.type(), writeback, syncedNs)) {
             traced.run(gate -> gap.set(rehearsed.run(directory, history, gate, syncs.stepper)));
             syncs.stepper.finish();
             recording.cut();
@@ -297,7 +317,7 @@ record DriverRuns(
           trace,
           calls.get(),
           rehearsed.confirmation(),
- continues);
+          continues);
     }
   }
 

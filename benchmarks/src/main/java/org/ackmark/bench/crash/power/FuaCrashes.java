@@ -1,23 +1,19 @@
 package org.ackmark.bench.crash.power;
 
-import java.util.Set;
-import java.util.HashSet;
-import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.machine.trace.FileCall.Flag;
 
 /**
- * Builds the crashes that only a device with FUA (force unit access) can leave.
- * The two devices differ in how they handle a direct {@code O_DSYNC} write
- * that changes no metadata. A device with FUA persists only that write. The test device (a loop
- * device) lacks FUA, so the kernel flushes the device's whole cache. That flush also persists
- * earlier writes that the program never synced. Not thread-safe.
+ * Builds the crashes that only a device with FUA (force unit access) can leave. The two devices
+ * differ in how they handle a direct {@code O_DSYNC} write that changes no metadata. A device with
+ * FUA persists only that write. The test device (a loop device) lacks FUA, so the kernel flushes
+ * the device's whole cache. That flush also persists earlier writes that the program never synced.
+ * Not thread-safe.
  */
 final class FuaCrashes {
   private static final int MAX_STATES = 3;
@@ -110,6 +106,4 @@ final class FuaCrashes {
         trace.writes(from, cut).stream().filter(unsynced::contains).map(trace::whole).toList();
     return new CrashState(CrashState.Shape.SUBSET, from, cut, dropped);
   }
-
-  
 }

@@ -1,12 +1,12 @@
 package org.ackmark.bench.crash.power;
 
-import org.ackmark.results.text.Phrases;
-import java.util.List;
-import java.util.Set;
-import java.util.Optional;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.bench.machine.device.FileSystemType;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.ackmark.bench.machine.device.FileSystemType;
+import org.ackmark.bench.machine.trace.FileCall;
+import org.ackmark.results.text.Phrases;
 
 /**
  * Finds files whose old content is replaced by unsynced data, by a rename or after a truncation. By

@@ -11,10 +11,8 @@ import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.RecordScript;
-import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.bench.machine.trace.DirectoryListing;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
@@ -135,7 +133,8 @@ final class LogRuns implements FaultedRuns {
     last = null; // in case the log fails
     Surroundings surroundings = kind.surroundings(harness.testedFs().type());
     last =
-        start.record( kind.load(subject.spec().mayLose(CrashClass.POWER)), surroundings)
+        start
+            .record(kind.load(subject.spec().mayLose(CrashClass.POWER)), surroundings)
             .examined(surroundings.momentsNs(), harness.lanes().first());
     if (kind == RunKind.LONG ? last.rollCount() == 0 : last.rollCount() >= ENOUGH_ROLLS) {
       skipLongRun();
@@ -151,9 +150,12 @@ final class LogRuns implements FaultedRuns {
     if (storeRuns % 2 == 1) {
       BlockTrace trace = lastOfStore.trace();
       FlushEpoch end = new FlushEpoch(trace, trace.events().size() - 1);
-      start = start.after(lastOfStore, allowed.apply(end.states(random.nextLong()).getFirst())).orElse(start);
+      start =
+          start
+              .after(lastOfStore, allowed.apply(end.states(random.nextLong()).getFirst()))
+              .orElse(start);
     }
-    lastOfStore = start.record( storeLoad(), Surroundings.QUIET);
+    lastOfStore = start.record(storeLoad(), Surroundings.QUIET);
     storeRuns++;
     return lastOfStore;
   }
@@ -177,9 +179,7 @@ final class LogRuns implements FaultedRuns {
   @Override
   public FaultTiming moments(long stallNs) throws IOException, InterruptedException {
     return FaultTiming.of(
-        fresh(faultedScript()).record( faultedLoad(), Surroundings.QUIET).trace(),
-        RECORDS,
-        stallNs);
+        fresh(faultedScript()).record(faultedLoad(), Surroundings.QUIET).trace(), RECORDS, stallNs);
   }
 
   @Override
@@ -187,7 +187,9 @@ final class LogRuns implements FaultedRuns {
     runs++;
     storeRuns += isTurnOfStore() ? 1 : 0;
     LogStart start = fresh(faultedScript());
-    return harness.recorder().record(subject, start.disk(), start.script(), faultedLoad(), course, start.tracer());
+    return harness
+        .recorder()
+        .record(subject, start.disk(), start.script(), faultedLoad(), course, start.tracer());
   }
 
   private RecordScript faultedScript() {

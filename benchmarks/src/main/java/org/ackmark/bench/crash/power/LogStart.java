@@ -1,12 +1,12 @@
 package org.ackmark.bench.crash.power;
 
-import org.ackmark.bench.machine.trace.DirectoryListing;
-import org.ackmark.bench.crash.lab.TestedLog;
-import java.util.Optional;
-import org.ackmark.bench.crash.lab.RecoveryFinding;
-import org.ackmark.bench.crash.lab.RecordScript;
 import java.io.IOException;
+import java.util.Optional;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.RecoveryFinding;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.machine.trace.DirectoryListing;
 
 /**
  * The disk before a run of a log, and the records that it holds.
@@ -14,7 +14,11 @@ import org.ackmark.bench.crash.killed.VictimRunner.Load;
  * @param heldLsn the last of those records; 0 for none
  */
 record LogStart(
-    TestedLog subject, PowerHarness harness, TestedFileSystem disk, RecordScript script, long heldLsn) {
+    TestedLog subject,
+    PowerHarness harness,
+    TestedFileSystem disk,
+    RecordScript script,
+    long heldLsn) {
   /** Returns the start of a new log. */
   static LogStart of(TestedLog subject, PowerHarness harness, RecordScript script) {
     return new LogStart(subject, harness, harness.testedFs(), script, 0);
@@ -26,12 +30,14 @@ record LogStart(
     RecordScript written = before.acks().script();
     RecoveryFinding found = harness.lanes().first().inspect(left.empty(), subject, written);
     return found.valid()
-        ? Optional.of(new LogStart(subject, harness, left, written.resumedAfter(found), found.lsn()))
+        ? Optional.of(
+            new LogStart(subject, harness, left, written.resumedAfter(found), found.lsn()))
         : Optional.empty();
   }
 
   /** Records a run. Blocks until its power was cut. */
-  RecordedRun record(Load load, Surroundings surroundings) throws IOException, InterruptedException {
+  RecordedRun record(Load load, Surroundings surroundings)
+      throws IOException, InterruptedException {
     return harness.recorder().record(subject, disk, script, heldLsn, load, surroundings, tracer());
   }
 

@@ -1,18 +1,18 @@
 package org.ackmark.bench.crash.power;
 
-import org.ackmark.bench.crash.lab.TestedLog;
-import java.util.Optional;
-import org.ackmark.bench.crash.lab.Delays;
-import org.ackmark.results.crash.LossBound;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.bench.crash.step.StepSample;
-import org.ackmark.results.verdict.Gap;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.ackmark.bench.machine.pause.CallGate;
-import org.ackmark.bench.crash.lab.RecordScript;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.ackmark.bench.crash.killed.VictimRunner.Supervision;
+import org.ackmark.bench.crash.lab.Delays;
+import org.ackmark.bench.crash.lab.RecordScript;
+import org.ackmark.bench.crash.lab.TestedLog;
+import org.ackmark.bench.crash.step.StepSample;
+import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.verdict.Gap;
 
 /** The short runs of a log: one thread commits one record after another. */
 record LoneWriterRuns(LogStart start, int operations) implements ShortRuns {

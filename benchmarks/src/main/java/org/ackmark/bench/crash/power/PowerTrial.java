@@ -1,7 +1,6 @@
 package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -229,7 +228,8 @@ final class PowerTrial {
     if (program.isEmpty() && tally.hasFailedFast()) {
       return;
     }
-    Optional<Gap> missing = Optional.of(StateBudget.OUT_OF_TIME).filter(_ -> overdue.getAsBoolean());
+    Optional<Gap> missing =
+        Optional.of(StateBudget.OUT_OF_TIME).filter(_ -> overdue.getAsBoolean());
     gap = Optional.of(StateBudget.INTERRUPTED);
     if (missing.isEmpty() && !isSimulatedToo(runs)) {
       notes.progress(where(runs) + "between system calls");
@@ -254,7 +254,9 @@ final class PowerTrial {
     return runs.program().isEmpty() && runs.thirdParty().isEmpty();
   }
 
-  /** Tests what the file system has hidden. This comes last, so that no failure needs it in vain. */
+  /**
+   * Tests what the file system has hidden. This comes last, so that no failure needs it in vain.
+   */
   private void unhide(Runs runs, long maxCommits, BooleanSupplier overdue, CrashNotes notes)
       throws IOException, InterruptedException {
     if (gap.isPresent() || tally.isSettled() || isSimulatedToo(runs)) {
@@ -266,14 +268,18 @@ final class PowerTrial {
       CrashableRun run = remounted.next();
       tally.checkGuarantee(run, run.suspicious());
       gap =
-          new CrashesBetweenSteps(remounted.shortRuns().orElseThrow(), tally, maxCommits, random.nextLong())
+          new CrashesBetweenSteps(
+                  remounted.shortRuns().orElseThrow(), tally, maxCommits, random.nextLong())
               .afterCommits(overdue);
       notes.cover(HiddenReplacements.WHERE + ", because a file is replaced without a sync");
     }
-    gap = gap.or(() -> untraced.map(why ->
-        new Gap(
-            "direct writes and replaced files can't be tested without a trace of system calls (%s)".formatted(why),
-            "run where tracefs is available")));
+    gap =
+        gap.or(() ->
+            untraced.map(why ->
+                new Gap(
+                    "direct writes and replaced files can't be tested without a trace of system calls (%s)"
+                        .formatted(why),
+                    "run where tracefs is available")));
   }
 
   /** Notes what the system calls of a run show. */
@@ -327,7 +333,7 @@ final class PowerTrial {
       notes.progress(where(runs) + tally.worst().distinct() + " states" + failed);
     }
     CrashableRun run;
-    
+
     try {
       run = runs.next();
     } catch (SmallDiskException e) {
@@ -351,8 +357,8 @@ final class PowerTrial {
           StateSelection.these(run.trace(), run.suspicious()),
           () -> run.isLarge() && tally.hasLost());
       tally.checkWithFua(run);
- sample.on(run);
- failures.warnOf(run);
+      sample.on(run);
+      failures.warnOf(run);
     } else {
       tally.checkUncounted(run);
     }

@@ -148,7 +148,8 @@ record RecordedRun(
     List<CrashState> states = new ArrayList<>(early);
     states.addAll(chosen);
     if (!subject.isOurs()) {
-      List<CrashState> after = StateSelection.atStartAndAfterAcknowledgements(trace, this::acknowledged);
+      List<CrashState> after =
+          StateSelection.atStartAndAfterAcknowledgements(trace, this::acknowledged);
       states.addAll(isLarge() ? after.subList(after.size() - 2, after.size()) : after);
       states.addAll(aroundRolls());
       if (subject.spec().lossWindow().isLimited()) {

@@ -1,8 +1,8 @@
 package org.ackmark.bench.crash.power;
 
+import java.io.IOException;
 import java.util.Optional;
 import org.ackmark.bench.crash.step.StepSample;
-import java.io.IOException;
 
 /**
  * Records short runs of a log, a driver or a command, which all begin with the same files. The

@@ -209,9 +209,12 @@ final class SmallestFailures {
   /** Says how the disk of a state differs from the usual test disk. */
   private static String conditions(CrashableRun run, CrashState state) {
     if (FuaCrashes.needsFua(run.trace(), state)) {
-      return "on a disk with FUA, such as NVMe, where a direct `O_DSYNC` write flushes no other write, ";
+      return "on a disk with FUA, such as NVMe, where a direct `O_DSYNC` write flushes no other"
+                 + " write, ";
     }
-    return HiddenReplacements.areShownBy(run.testedFs()) ? "on " + HiddenReplacements.WHERE + ", " : "";
+    return HiddenReplacements.areShownBy(run.testedFs())
+        ? "on " + HiddenReplacements.WHERE + ", "
+        : "";
   }
 
   private static String dropped(BlockTrace trace, CrashState state) {

@@ -1,13 +1,7 @@
 package org.ackmark.bench.crash.power;
 
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import org.ackmark.bench.crash.step.Stepper;
 import org.ackmark.results.verdict.Gap;
 
 /**

@@ -18,7 +18,8 @@ interface Surroundings {
 
   Surroundings QUIET =
       (_, _, acks, writing) ->
-          writing.run(new Supervision(CallGate.OPEN, /* mayFail= */ false, tooLong(acks)), () -> {});
+          writing.run(
+              new Supervision(CallGate.OPEN, /* mayFail= */ false, tooLong(acks)), () -> {});
 
   /** Returns a test of whether a run that begins now should end before its load is written. */
   static BooleanSupplier tooLong(AcknowledgementTimes acks) {

@@ -1,11 +1,11 @@
 package org.ackmark.bench.crash.power;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import org.ackmark.bench.crash.step.Step;
 import org.ackmark.bench.crash.step.Stepper;
 import org.ackmark.bench.machine.device.FileSystemType;
-import java.nio.file.Path;
-import java.io.IOException;
-import org.ackmark.bench.crash.step.Step;
 
 /** Pauses one run between its steps, and syncs the file system there. Single use. */
 final class SyncsAtSteps implements AutoCloseable {

@@ -1,7 +1,5 @@
 package org.ackmark.bench.crash.power;
 
-import org.ackmark.bench.machine.pause.CallGate;
-import org.ackmark.bench.machine.device.FileSystemType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.crash.step.Step;
+import org.ackmark.bench.machine.device.FileSystemType;
+import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.machine.trace.FileCall;
 
 /**
@@ -27,21 +27,24 @@ record TornAppends(CrashableRun run, List<CrashState> states) {
   private static final int MAX_OPERATIONS = 2_000;
 
   /**
-   * Records a run that is long enough to append across a few blocks. Empty if the subject does not append, or if no such crash tears an append, as on xfs.
+   * Records a run that is long enough to append across a few blocks. Empty if the subject does not
+   * append, or if no such crash tears an append, as on xfs.
    *
    * @param sample an earlier run, which shows how the subject writes
    */
   static Optional<TornAppends> of(ShortRuns runs, CrashableRun sample)
       throws IOException, InterruptedException {
     long appendedBytes = appends(sample).stream().mapToLong(FileCall::length).sum();
-    if (appendedBytes == 0 || sample.testedFs().type() != FileSystemType.EXT4 || CallGate.obstacle().isPresent()) {
+    if (appendedBytes == 0
+        || sample.testedFs().type() != FileSystemType.EXT4
+        || CallGate.obstacle().isPresent()) {
       return Optional.empty();
     }
     long sampled = Math.max(1, sample.acknowledged(System.nanoTime()));
     int operations =
         Math.clamp(
             Math.ceilDiv((WANTED + 1) * BLOCK_BYTES * sampled, appendedBytes), 10, MAX_OPERATIONS);
-    SteppedRun stepped = runs.withOperations(operations).stepped( new AfterEachWrite());
+    SteppedRun stepped = runs.withOperations(operations).stepped(new AfterEachWrite());
     CrashableRun run = stepped.run();
     List<CrashState> torn = new ArrayList<>();
     List<FileCall> crossing =

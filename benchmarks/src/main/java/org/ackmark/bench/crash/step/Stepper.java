@@ -2,7 +2,6 @@ package org.ackmark.bench.crash.step;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.Optional;
 import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.machine.pause.PausedCall;

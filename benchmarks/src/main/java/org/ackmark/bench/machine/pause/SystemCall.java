@@ -1,9 +1,9 @@
 package org.ackmark.bench.machine.pause;
 
-import java.util.Set;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * The system calls that can be paused. Each row has the call's number on x86-64 and on ARM64, the

@@ -51,8 +51,6 @@ class StateBudgetTest {
     assertTrue(budget.spentAfter(tally, 12 * TIME_NS));
   }
 
-  
-
   @Test
   void shouldTakeNoLongerThanAsked() {
     assertEquals(List.of(false, true, true), spent(StateBudget.ofTime(TIME_NS), 0));

@@ -172,7 +172,8 @@ class DiskFaultIT {
             runs.prepared(),
             runs.preparedFiles(),
             runs.held(),
-            runs.recorded());
+            runs.recorded(),
+ runs.continues());
     DiskFaultTrial trial =
         new DiskFaultTrial(
             harness, hanging, CrashClass.EIO, runs.moments(STALL_NS), new SplittableRandom(SEED));
@@ -195,6 +196,11 @@ class DiskFaultIT {
           @Override
           public CrashableRun next() {
             throw new AssertionError("each run has a fault");
+          }
+
+          @Override
+          public PowerTrial.Runs mountedWith(String options) {
+            throw new AssertionError("a fault needs no other mount options");
           }
 
           @Override

@@ -1,7 +1,5 @@
 package org.ackmark.bench.crash.power;
 
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.bench.machine.trace.RecordedCalls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -27,9 +25,11 @@ import org.ackmark.bench.machine.device.FileSystemLike;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.LabRequirements;
 import org.ackmark.bench.machine.trace.FileCall;
+import org.ackmark.bench.machine.trace.RecordedCalls;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashVerdict;
+import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.crash.Diagnosis;
 import org.ackmark.results.crash.FailingState;
 import org.ackmark.wal.Variant;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
 import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.lab.Commit;
 import org.ackmark.bench.crash.lab.RecordScript;
@@ -83,8 +82,6 @@ class EarlyAcknowledgementTest {
 
     assertEquals(13, acks.ackedLsn(run.trace().atNs(cut)));
   }
-
-  
 
   @Test
   void shouldFindTheLastPageOfARecordThatIsLate() throws Exception {

@@ -1,6 +1,5 @@
 package org.ackmark.bench.crash.power;
 
-import org.ackmark.results.crash.LossTable;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -20,6 +19,7 @@ import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashVerdict;
+import org.ackmark.results.crash.LossTable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,7 +117,8 @@ class TwinsIT extends SharedHarness {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldFailAnUnsyncedRenameThatExt4HidesOnlyIfTheFileMatters(boolean matters) throws Exception {
+  void shouldFailAnUnsyncedRenameThatExt4HidesOnlyIfTheFileMatters(boolean matters)
+      throws Exception {
     assumeTrue(harness.testedFs().type() == FileSystemType.EXT4, "SKIPPED: only ext4 hides it");
     String check = "grep -x -e old -e new " + (matters ? "f" : "g");
     CrashRow row = cutPower(command("echo old | tee f >g", "echo new >t; mv t f", check));
