@@ -4,7 +4,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -97,7 +96,7 @@ public final class Ackmark extends CommandGroup implements RunCommand.LossList {
       return;
     }
     OutputStream standard = new StandardOutput(); // System.out would hide why a write failed
-    PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
+    PrintStream err = PastableOutput.of(System.err);
     int code = execute(standard, err, args);
     // after a signal this call never returns, and the JVM ends with the signal's exit code
     System.exit(code);
@@ -106,8 +105,7 @@ public final class Ackmark extends CommandGroup implements RunCommand.LossList {
   /** Runs the program in this JVM. Fails if standard output could not be written. */
   static int execute(OutputStream standard, PrintStream err, String... args) {
     WatchedOutput watched = new WatchedOutput(standard);
-    PrintStream out =
-        new PrintStream(new BufferedOutputStream(watched), true, StandardCharsets.UTF_8);
+    PrintStream out = PastableOutput.of(new BufferedOutputStream(watched));
     Terminal terminal = new Terminal(out, err, List.of(asOptions(args)));
     int code;
     try (out) {

@@ -64,6 +64,7 @@ final class SuspendedCommand implements AutoCloseable {
     }
     environment.remove("ACKMARK_ASCII");
     environment.remove("ACKMARK_ERR_IS_TERMINAL");
+    environment.remove("ACKMARK_TYPED_AS");
   }
 
   private boolean isStopped() {
