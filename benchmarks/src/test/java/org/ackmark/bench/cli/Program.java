@@ -30,17 +30,22 @@ public final class Program {
 
   /** With more environment variables than this JVM has. */
   public static Process start(Map<String, String> variables, String... words) throws IOException {
+    ProcessBuilder program = builder(List.of(words)).redirectErrorStream(true);
+    program.environment().putAll(variables);
+    return program.start();
+  }
+
+  static ProcessBuilder builder(List<String> words) throws IOException {
     List<String> command = new ArrayList<>(hearingInterrupts());
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("@" + Path.of("..", "jvm.options"));
     command.addAll(quickFlags());
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.add(Ackmark.class.getName());
-    command.addAll(List.of(words));
-    ProcessBuilder program = new ProcessBuilder(command).redirectErrorStream(true);
+    command.addAll(words);
+    ProcessBuilder program = new ProcessBuilder(command);
     program.environment().keySet().removeAll(ANNOUNCED);
-    program.environment().putAll(variables);
-    return program.start();
+    return program;
   }
 
   /** The flags by which the build makes its tests quicker. */

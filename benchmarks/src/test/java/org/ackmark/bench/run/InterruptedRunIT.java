@@ -14,6 +14,7 @@ import org.ackmark.bench.cli.Program;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.text.Shell;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -33,13 +34,14 @@ class InterruptedRunIT {
   void interruptThatLosesWhatWasMeasured() throws Exception {
     try (DiskFolder folder = new DiskFolder()) {
       Path data = Files.createDirectory(folder.path().resolve("data"));
-      Path out = folder.path().resolve("out");
+      Path out = folder.path().resolve("my results");
       Process run = start(folder, data, out);
       Program.awaitLine(run, "[1/" + POINTS + "]");
       new ProcessBuilder("kill", "-INT", Long.toString(run.pid())).start().waitFor();
       String said = Program.rest(run);
       assertEquals(ExitCode.INTERRUPTED.code(), run.waitFor());
       assertTrue(said.contains("Interrupted; results so far: " + out), said);
+      assertTrue(said.contains(" --resume " + Shell.word(out) + " --dir "), said);
       assertTrue(said.endsWith("Report: " + out.resolve("report.html")), said);
       String report = Files.readString(out.resolve("report.html"));
       assertTrue(report.contains("The run did not finish"), "an interrupted run as whole");

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.DirectoryLock;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
@@ -23,6 +24,7 @@ import org.ackmark.results.Point;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 import org.junit.jupiter.api.BeforeEach;
@@ -148,6 +150,29 @@ class RecordedSessionIT {
   private void assertRefused(String why, Experiment other) {
     UsageException refusal = assertThrows(UsageException.class, () -> run(other, true));
     assertTrue(refusal.getMessage().contains(why), refusal.getMessage());
+  }
+
+  @Test
+  void shouldNotResumeARunThatIsStillRunning() throws Exception {
+    assertThrows(IOException.class, () -> run(new Counting(1, "a", 7, 1), false));
+    try (DirectoryLock _ = DirectoryLock.take(out).orElseThrow()) {
+      assertRefused("still running", new Counting(1, "a", 7, -1));
+    }
+    assertEquals(RunStatus.COMPLETE, run(new Counting(1, "a", 7, -1), true));
+    assertFalse(Files.exists(out.resolve(DirectoryLock.FILE)));
+  }
+
+  @Test
+  void shouldNotRefuseARunThatWasKilledBeforeItsFirstFilesWereWritten() throws Exception {
+    Path left = Files.createDirectory(out).resolve(DurableFile.TEMPORARY + "1-1.tmp");
+    Files.writeString(left, "{\"schemaVer");
+    assertThrows(IOException.class, () -> run(new Counting(1, "a", 7, 0), false));
+    assertFalse(Files.exists(left));
+
+    Files.delete(out.resolve(RunDirectory.OBSERVATIONS));
+    Files.delete(out.resolve(RunDirectory.ENVIRONMENT));
+    assertEquals(RunStatus.COMPLETE, run(new Counting(1, "a", 7, -1), true));
+    assertEquals(1, RunDirectory.open(out).environment().targets().size());
   }
 
   @Test
