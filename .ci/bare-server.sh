@@ -49,5 +49,5 @@ server '"/opt/a folder"/ackmark-*/ackmark --version'
 server '"/opt/a folder"/ackmark-*/ackmark run smoke --variant group,group-direct,mmap --allow-busy --out smoke'
 echo "measured after $(($(date +%s) - started)) s"
 server '"/opt/a folder"/ackmark-*/ackmark report smoke --out report.html'
-server '"/opt/a folder"/ackmark-*/ackmark crash --class kill --states 20 --variant group,mmap --out crash'
+server '"/opt/a folder"/ackmark-*/ackmark crash --class kill --states 30 --variant group,mmap --out crash'
 test -s "$root/data/report.html"

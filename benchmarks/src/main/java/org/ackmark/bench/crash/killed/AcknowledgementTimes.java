@@ -29,7 +29,6 @@ public final class AcknowledgementTimes implements VictimListener {
   private final List<Commit> commits = new ArrayList<>();
   private String failure;
   private boolean neverStarted;
-  private String failedCreation;
   private Delays delays = Delays.NONE;
   private final Map<Long, Long> commitNs = new HashMap<>(); // by the time of the acknowledgement
 
@@ -102,26 +101,6 @@ public final class AcknowledgementTimes implements VictimListener {
   /** Returns whether the last process has just acknowledged a record, so that it does not hang. */
   public synchronized boolean isLively() {
     return acknowledgedInLast() > 0 && System.nanoTime() - commits.getLast().ackedNs() < LIVELY_NS;
-  }
-
-  /**
-   * Counts a new log as empty if it refuses to open after a crash before its very first
-   * acknowledgement. It had promised nothing, and can be created again.
-   */
-  public synchronized RecoveryFinding excusingCreation(RecoveryFinding found, long atNs) {
-    boolean creating =
-        incarnations.getFirst().foundLsn() == 0
-            && commits.stream().allMatch(commit -> atNs - commit.ackedNs() < 0);
-    if (!creating || found.fault() != RecoveryFinding.ContentFault.REFUSED) {
-      return found;
-    }
-    failedCreation = found.detail();
-    return RecoveryFinding.valid(0, found.recoveryNs());
-  }
-
-  /** Returns the last error that {@link #excusingCreation} has excused. */
-  public synchronized Optional<String> failedCreation() {
-    return Optional.ofNullable(failedCreation);
   }
 
   /** Returns why a process failed without being killed. */
