@@ -84,6 +84,9 @@ public record TunedSetting(
   public record Time(String statistic, long ns, Long lowNs, Long highNs) {
     public Time {
       Checks.text("statistic", statistic);
+      if (lowNs != null) {
+        Checks.present("highNs", highNs);
+      }
     }
   }
 
@@ -115,6 +118,9 @@ public record TunedSetting(
     Checks.present("place", place);
     Checks.text("lossKnown", lossKnown);
     Checks.atLeast(0, "p99Ns", p99Ns);
+    if (p99LowNs != null) {
+      Checks.present("p99HighNs", p99HighNs);
+    }
     options = Collections.unmodifiableMap(new LinkedHashMap<>(Checks.present("options", options)));
     times = times == null || times.isEmpty() ? null : List.copyOf(times);
   }

@@ -170,6 +170,13 @@ class JsonReaderTest {
   }
 
   @Test
+  void shouldNameTheFileThatHasNullInAList() {
+    String text = JsonText.line(Samples.run(), Redactor.none());
+    Path file = file(text.replace("\"command\":[", "\"command\":[null,"));
+    assertProblem(file, ":1: a value is missing or null", Run.class);
+  }
+
+  @Test
   void shouldRejectAnEmptyFile() {
     assertProblem(file(""), ":1: empty", Run.class);
     assertProblem(file("null"), ":1: expected an object, found null", Run.class);
