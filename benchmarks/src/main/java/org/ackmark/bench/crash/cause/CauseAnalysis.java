@@ -336,7 +336,8 @@ public final class CauseAnalysis {
 
   private String unexplained() {
     for (FileCall call : model.calls()) {
-      if (call.failed() && call.kind() == FileCall.Kind.WRITE) {
+      // The kill after the crash fails a write that is paused.
+      if (call.failed() && call.kind() == FileCall.Kind.WRITE && call.endNs() - crash.cutNs() < 0) {
         return "see how the program handles the failed %s of %s"
             .formatted(Sentences.quoted(call.name()), Sentences.quoted(call.path()));
       }
