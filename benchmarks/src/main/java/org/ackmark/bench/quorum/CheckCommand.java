@@ -273,6 +273,7 @@ final class CheckCommand extends AckmarkCommand {
     boolean failsOver = // a failover cuts the leader off, which only the queues can do
         label.startsWith(Protocol.LOG.label())
             && places.placement() == Placement.DEFAULT
+            && !places.link().emulated()
             && !Objects.equals(leaderChanges, 0);
     Placement unnamed = failsOver ? Placement.ONE_PROCESS : places.placement();
     Replication asked =

@@ -1,5 +1,5 @@
 description: Compares replica counts, write quorums and acknowledgement levels for a replicated log; all replicas share one process and one disk.
-blocks: 5
+blocks: 6
 observation:
   time: 600ms
   bytes: 384MiB # of each replica

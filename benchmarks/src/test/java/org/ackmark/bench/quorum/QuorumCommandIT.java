@@ -110,7 +110,8 @@ class QuorumCommandIT {
 
   @Test
   void shouldNotStopForAVariantThatCanNotBeReplicated() {
-    Invocation run = Invocation.of("run", "smoke", "--dry-run", "--quorum", "3/2/2");
+    Invocation run =
+        Invocation.of("run", "smoke", "--dry-run", "--quorum", "3/2/2", "--level=synced");
     assertEquals(0, run.code(), run.err());
     assertTrue(run.out().contains("memory is left out: it has no files"), run.out());
     assertFalse(run.out().contains("memory_commit"), run.out());
@@ -119,7 +120,7 @@ class QuorumCommandIT {
 
   @Test
   void shouldNotRefuseAVariantThatWasNotRequested() {
-    String[] words = {"run", "quick", "--dry-run", "--quorum", "3/2/2", "--variant", "group"};
+    String[] words = "run quick --dry-run --quorum 3/2/2 --variant group --level synced".split(" ");
     Invocation run = Invocation.of(words);
     assertEquals(0, run.code(), run.err());
     assertFalse(run.out().contains("memory"), run.out());
@@ -198,7 +199,7 @@ class QuorumCommandIT {
     "check --replication abd-3-2-2-synced-processes --namespaces 3, specify conflicting replica"
         + " placements",
     "stale --processes 3 --namespaces 3, specify only one",
-    "stale --delay 1ms, '--delay works only between processes: add --processes 3'",
+    "check --delay 1ms --replication abd-3-2-2-synced-one-process, has no network links",
     "stale --after 3, needs a unit",
     "stale --samples 0, --samples is 0",
     "stale --variant memory, acknowledge at level 'synced'",

@@ -56,7 +56,7 @@ class EmbeddedProfileTest {
   @CsvSource({
     "smoke, 14, 45, 3",
     "quick, 32, 150, 92",
-    "quorum, 60, 220, 175",
+    "quorum, 72, 255, 210",
     "quorum-peers, 3, 270, 50",
     "quorum-ratis, 16, 2100, 185",
     "quorum-zones, 24, 115, 24",
@@ -89,8 +89,8 @@ class EmbeddedProfileTest {
   }
 
   @Test
-  void quorumFitsFiveBlocksIntoFourMinutes() {
-    assertTrue(estimate("quorum").timeNs() <= 240e9, figures(estimate("quorum")));
+  void quorumFitsFiveBlocksIntoFiveMinutes() {
+    assertTrue(estimate("quorum").timeNs() <= 300e9, figures(estimate("quorum")));
     assertTrue(ProfileReader.read("quorum").blocks() >= 5);
   }
 
