@@ -338,7 +338,7 @@ record RunPlan(
         .flatMap(point -> point.log().missing().stream())
         .distinct()
         .forEach(why -> notes.add("skipped: " + why));
-    notes.addAll(new SettingNotes(profile, request).all());
+    notes.addAll(new SettingNotes(profile).all());
     if (deadlineNs > 0 && profile.blocks() < MIN_BLOCKS_FOR_INTERVAL) {
       notes.add(
           "these are too few blocks for confidence intervals; give more --time, or add -p blocks=3"

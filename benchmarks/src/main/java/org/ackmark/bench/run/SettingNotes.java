@@ -6,11 +6,10 @@ import java.util.function.Predicate;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.RunRequest;
 import org.ackmark.results.text.Phrases;
 
 /** Says before a run where it will not measure what the name or setting of a log suggests. */
-record SettingNotes(Profile profile, RunRequest request) {
+record SettingNotes(Profile profile) {
   private static final int MAX_NAMED = 3;
 
   List<String> all() {
