@@ -67,5 +67,10 @@ runs:
       uses: actions/upload-artifact@v7
       with:
         name: ackmark-${{ inputs.name || 'results' }}
-        path: ${{ env.OUT || 'ackmark-out' }}
+        # Saved crash states hold the log's files, and JMH's own files hold all arguments of the JVM.
+        path: |
+          ${{ env.OUT || 'ackmark-out' }}
+          !${{ env.OUT || 'ackmark-out' }}/crash/failed
+          !${{ env.OUT || 'ackmark-out' }}/run/base
+          !${{ env.OUT || 'ackmark-out' }}/run/candidate
         if-no-files-found: ignore

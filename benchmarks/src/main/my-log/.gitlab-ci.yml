@@ -10,6 +10,7 @@
   artifacts:
     when: always
     paths: [ackmark-out]
+    exclude: ["ackmark-out/crash/failed/**/*"] # saved crash states hold the log's files
     reports:
       junit: ackmark-out/junit.xml
 

@@ -1,5 +1,6 @@
 package org.ackmark.bench.quorum;
 
+import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -176,8 +177,8 @@ class LostReplicaIT {
 
   /** Returns JMH's output since the start of the measurement. */
   private String said(String quorum) throws IOException {
-    Path parts = out().resolve("parts");
-    if (!Files.exists(parts)) {
+    Path parts = ownParts().orElse(null);
+    if (parts == null) {
       return "";
     }
     try (var files = Files.newDirectoryStream(parts, "*_log-" + quorum + "-*.txt")) {
@@ -238,6 +239,14 @@ class LostReplicaIT {
     } catch (IOException e) {
       assertTrue(e.getMessage().contains("No space left"), e::toString);
       return null;
+    }
+  }
+
+  /** Returns the directory into which JMH writes for a run of this JVM. */
+  private static Optional<Path> ownParts() throws IOException {
+    String prefix = "ackmark-parts-" + ProcessHandle.current().pid() + "-";
+    try (Stream<Path> all = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
+      return all.filter(it -> it.getFileName().toString().startsWith(prefix)).findFirst();
     }
   }
 }
