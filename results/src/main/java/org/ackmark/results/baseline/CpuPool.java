@@ -30,9 +30,6 @@ import org.ackmark.results.stats.Standing;
  * @param others those of the other CPUs
  */
 public record CpuPool(JudgedSeries own, List<JudgedSeries> others) {
-  private static final Set<Standing.State> GOOD =
-      Set.of(Standing.State.PASSED, Standing.State.IMPROVED);
-
   public CpuPool {
     others = List.copyOf(others);
   }
@@ -94,7 +91,7 @@ public record CpuPool(JudgedSeries own, List<JudgedSeries> others) {
     return IntStream.range(first, judged.series().runs().size())
         .anyMatch(run ->
             standings.apply(run - 1).filter(it -> it.state().isOpen()).isPresent()
-                && standings.apply(run).map(Standing::state).filter(GOOD::contains).isPresent());
+                && standings.apply(run).filter(it -> it.state().isUsual()).isPresent());
   }
 
   /** Returns the open regressions of the other CPUs, in a comparison for each that has any. */

@@ -101,8 +101,7 @@ public record GateResult(
     List<EvaluatedEffect> judged = worstFirst();
     StringJoiner text = new StringJoiner(", ");
     Groups.by(judged, EvaluatedEffect::outcome)
-        .forEach((outcome, alike) ->
-            text.add(alike.size() + " " + word(outcome) + detail(outcome, alike)));
+        .forEach((outcome, alike) -> text.add(alike.size() + " " + word(outcome) + detail(alike)));
     String sentence =
         judged.isEmpty()
             ? "no benchmark was evaluated"
@@ -140,11 +139,7 @@ public record GateResult(
         : Stream.ofNullable(comparison.noVerdict());
   }
 
-  private static String detail(Outcome outcome, List<EvaluatedEffect> alike) {
-    long tolerated = alike.stream().filter(it -> it.effect().exceedsMargin()).count();
-    if (outcome == Outcome.SAME && tolerated > 0) {
-      return " (" + tolerated + " only because noise has widened the limit)";
-    }
+  private static String detail(List<EvaluatedEffect> alike) {
     long count = alike.stream().filter(it -> it.effect().failsAnew()).count();
     boolean known = alike.stream().anyMatch(it -> it.effect().newFailure() != null);
     return known ? " (" + (count == 0 ? "none" : count) + " new)" : "";

@@ -51,8 +51,10 @@ public final class ComparisonTable {
     addHead();
     text.space();
     if (comparison.outcome() == Outcome.BROKEN) { // nobody should read the speed of such a log
-      return text.strong(
-          Terms.FAILED + ": the guarantee is BROKEN: " + comparison.guarantee().sentence());
+      String[] parts =
+          comparison.guarantee().sentence().split("; (?=" + Comparison.TO_ACCEPT + ")", 2);
+      Stream.of(parts).skip(1).forEach(this::addNote);
+      return text.strong(Terms.FAILED + ": the guarantee is BROKEN: " + parts[0]);
     }
     addRows();
     text.space();
@@ -193,15 +195,13 @@ public final class ComparisonTable {
 
   private String conclusion() {
     if (comparison.noVerdict() != null) {
-      return Terms.INCONCLUSIVE + ": " + comparison.noVerdict();
+      String word = comparison.design() == Design.ENVIRONMENTS ? "No verdict" : Terms.INCONCLUSIVE;
+      return word + ": " + comparison.noVerdict();
     }
     return switch (comparison.verdict()) {
       case REGRESSED -> Terms.FAILED + ": a regression in " + named(ChangeKind.REGRESSED);
       case IMPROVED -> Terms.PASSED + ": an improvement in " + named(ChangeKind.IMPROVED);
-      case SAME ->
-          judged.stream().anyMatch(Effect::mayExceedMargin)
-              ? Terms.PASSED + ": no lasting slowdown beyond the margins that the noise allows"
-              : Terms.PASSED + ": no primary metric is worse by more than its margin";
+      case SAME -> Terms.PASSED + ": no primary metric is worse by more than its margin";
       case INCONCLUSIVE -> {
         String named = named(ChangeKind.INCONCLUSIVE);
         yield Terms.INCONCLUSIVE + ": " + (named.isEmpty() ? "see the notes" : named);

@@ -72,18 +72,10 @@ public record Effect(
     return effectPercent != null && effectPercent != 0 && (effectPercent > 0) != higherIsBetter;
   }
 
-  /** Returns whether the interval leaves room for a loss beyond the margin. */
-  boolean mayExceedMargin() {
-    return exceedsMargin(higherIsBetter ? lowPercent : highPercent);
-  }
-
   /** Returns whether the estimate is a loss beyond the margin. */
   public boolean exceedsMargin() {
-    return exceedsMargin(effectPercent);
-  }
-
-  private boolean exceedsMargin(Double percent) {
-    return percent != null
-        && (higherIsBetter ? -1 : 1) * Math.log1p(percent / 100) > Math.log1p(marginPercent / 100);
+    return effectPercent != null
+        && (higherIsBetter ? -1 : 1) * Math.log1p(effectPercent / 100)
+            > Math.log1p(marginPercent / 100);
   }
 }

@@ -17,7 +17,6 @@ public record Margin(double percent, String source, boolean blind) {
   /** The margin used if there is no calibration and the user sets none. */
   public static final Margin DEFAULT = new Margin(10, "default");
 
-  private static final String GIVEN = "--margin";
   private static final String ROUNDED = "widened for rounding";
 
   public Margin {
@@ -42,13 +41,9 @@ public record Margin(double percent, String source, boolean blind) {
         Locale.ROOT, "%+.1f to %+.1f %%", -100 * percent / (100 + percent), percent);
   }
 
-  /** Returns the user's own margin, by which a loss must be ruled out. */
+  /** Returns the user's own margin. */
   public static Margin given(double percent) {
-    return new Margin(percent, GIVEN);
-  }
-
-  public boolean isGiven() {
-    return source.equals(GIVEN);
+    return new Margin(percent, "--margin");
   }
 
   /**

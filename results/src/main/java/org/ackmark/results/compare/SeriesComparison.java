@@ -14,10 +14,11 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.compare.SessionComparison.Estimate;
 import org.ackmark.results.files.StoredRun;
-import org.ackmark.results.stats.NightlyNoise;
+import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.Nights;
 import org.ackmark.results.stats.Standing;
 import org.ackmark.results.stats.Standing.State;
+import org.ackmark.results.text.Phrases;
 
 /**
  * Judges a run by a series of earlier runs with a {@link GateReplay}, also across a change of
@@ -128,15 +129,15 @@ public final class SeriesComparison {
           .withVerdict(ChangeKind.INCONCLUSIVE);
     }
     Standing found = own.standing(series.size()).orElseThrow();
-    LogEffect e = estimate(point, own, found);
+    LogEffect e = estimate(point, found);
     if (found.state() == State.ACCEPTED) {
       return shown(e)
           .withVerdict(ChangeKind.SAME)
           .withNote("this run was accepted as the new reference");
     }
-    String doubt = doubt(e, found);
     boolean fails = found.state() == State.FAILED;
     SeriesNotes notes = new SeriesNotes(own, labels::get);
+    String doubt = Phrases.joined("; ", doubt(e, found), notes.luckyFirstRun().orElse(null));
     List<Slowdown> steps = fails ? notes.steps() : List.of();
     String moved =
         notes
@@ -155,13 +156,13 @@ public final class SeriesComparison {
         .verdict(
             fails
                 ? ChangeKind.REGRESSED
-                : e.gaps().allowed(doubt == null ? passed : ChangeKind.INCONCLUSIVE))
+                : e.gaps().allowed(doubt.isEmpty() ? passed : ChangeKind.INCONCLUSIVE))
         .newFailure(fails ? steps.stream().anyMatch(Slowdown::isNew) : null)
         .note(
             e.gaps()
                 .with(
-                    fails ? Slowdown.sentence(steps) : doubt,
-                    (fails ? notes.loneReference() : notes.luckyFirstRun()).orElse(null),
+                    fails ? Slowdown.sentence(steps) : doubt.isEmpty() ? null : doubt,
+                    notes.loneReference().filter(_ -> fails).orElse(null),
                     notes.relapse().orElse(null),
                     moved,
                     notes.widenedLimit().orElse(null)))
@@ -188,36 +189,33 @@ public final class SeriesComparison {
     }
     if (found.state() == State.RECOVERING) {
       return "it was slow before, and this run may be lucky: promote it, and three good runs in a"
-          + " row will pass";
+          + " row will end the regression";
     }
     if (found.state() == State.SUSPECT) {
       return "worse than usual, but the next runs must confirm it: promote this one";
     }
-    return e.margin().isGiven() && e.change(1) == ChangeKind.INCONCLUSIVE
-        ? "a slowdown beyond the margin of %s is neither shown nor ruled out"
-            .formatted(Margin.range(e.margin().percent()))
+    return found.state() == State.UNCERTAIN
+        ? "a slowdown beyond the margin is neither shown nor ruled out; a margin of %s %% would pass"
+            .formatted((long) Math.ceil(100 * Math.expm1(found.interval().high())))
         : null;
   }
 
   /** A lasting loss is shown as the median of the runs that prove it. */
-  private LogEffect estimate(Point point, BenchmarkSeries own, Standing found) {
+  private LogEffect estimate(Point point, Standing found) {
     Metric metric = primary(point);
-    int runs = found.judgedRuns();
-    double level = GateReplay.sign(metric) * found.level();
-    double change = GateReplay.sign(metric) * found.loss();
-    NightlyNoise noise = found.noise();
-    double weight = Math.sqrt(1.0 / own.reference().size() + 1.0 / runs);
+    int sign = GateReplay.sign(metric);
+    Interval loss = found.interval();
     return sessions.effect(
         point,
         metric,
-        level,
-        level + change,
-        runs,
+        sign * found.level(),
+        sign * (found.level() + found.loss()),
+        found.judgedRuns(),
         new Estimate(
-            change,
-            noise.interval(change, weight),
-            noise.pValue(change, weight),
-            noise.deviation()));
+            sign * found.loss(),
+            sign > 0 ? loss : new Interval(-loss.high(), -loss.low()),
+            found.pValue(),
+            found.noise().deviation()));
   }
 
   private LogEffect secondary(Point point, Metric metric) {

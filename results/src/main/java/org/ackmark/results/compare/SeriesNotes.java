@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.stats.BenchmarkTrack;
 import org.ackmark.results.stats.Standing;
@@ -15,8 +16,6 @@ import org.ackmark.results.stats.Standing;
 public final class SeriesNotes {
   /** A limit always varies a little with the noise of the latest runs. */
   private static final double WIDENED = 2;
-
-  private static final int YOUNG_RUNS = 10;
 
   private final BenchmarkSeries series;
   private final IntFunction<RunLabel> labels;
@@ -83,18 +82,18 @@ public final class SeriesNotes {
   public Optional<String> relapse() {
     return series.measured().stream()
         .filter(run -> latest.state().isOpen() && run >= latest.firstBad())
-        .dropWhile(run -> !is(run, Standing.State.FAILED))
+        .dropWhile(run -> !is(run, Standing.State.FAILED::equals))
         .skip(1)
         .filter(run ->
-            !is(run, Standing.State.PASSED) && is(series.runBefore(run), Standing.State.PASSED))
+            !is(run, Standing.State::isUsual) && is(series.runBefore(run), Standing.State::isUsual))
         .reduce((_, later) -> later)
         .map(run ->
             "it passed in between, and fails again since "
                 + Slowdown.runs(labels.apply(series.runBefore(run)), labels.apply(run)));
   }
 
-  private boolean is(int run, Standing.State state) {
-    return series.standing(run).filter(it -> it.state() == state).isPresent();
+  private boolean is(int run, Predicate<Standing.State> which) {
+    return series.standing(run).map(Standing::state).filter(which).isPresent();
   }
 
   /** Says when an improvement has moved the reference; empty if none has. */
@@ -127,7 +126,8 @@ public final class SeriesNotes {
         break;
       }
       // An open regression has a limit of its own.
-      if (then.limit() < narrowest && then.noise().degrees() > 0 && !then.state().isOpen()) {
+      boolean narrower = then.limit() < narrowest - series.margin / 10; // less is no change
+      if (narrower && then.noise().degrees() > 0 && !then.state().isOpen()) {
         narrowest = then.limit();
         since = next;
       }
@@ -150,15 +150,15 @@ public final class SeriesNotes {
                 .formatted(labels.apply(reference.getFirst()).day()));
   }
 
-  /** A slowdown in the second run looks like luck in the first, so a young series says so. */
+  /** A slowdown in the second run looks like luck in the first, so a person must decide. */
   Optional<String> luckyFirstRun() {
     int first = series.measured().getFirst();
     boolean outvoted =
         series.track.referenceRuns().contains(first)
             && latest.level() - series.cost(first) > latest.limit();
-    return outvoted && series.measured().size() <= YOUNG_RUNS
+    return outvoted
         ? Optional.of(
-            "the first run, %s, was better and counts as luck; if it was not, accept it for this benchmark"
+            "the first run, %s, was better, perhaps by luck; accept either that run or this one for this benchmark"
                 .formatted(labels.apply(first).text()))
         : Optional.empty();
   }

@@ -17,6 +17,10 @@ import org.ackmark.results.stats.Standing.State;
  *
  * <p>Once it is fixed or accepted, its failed runs are forgotten, so that they move neither the
  * reference nor the limit. Only a spike stays, as a part of the noise.
+ *
+ * <p>Further runs refine the level of a young reference in either direction. Its best value so far
+ * is the one that is shown and that a pass needs, so no slow run lowers it. That value may have
+ * been lucky, so a failure must be proven against the refined level.
  */
 public final class BenchmarkTrack {
   private final double margin;
@@ -24,6 +28,7 @@ public final class BenchmarkTrack {
   private final NavigableSet<Integer> restarts = new TreeSet<>();
   private double[] costs = new double[Nights.LONG]; // of those runs
   private Nights.Reference reference = new Nights.Reference(0, 0, 0);
+  private double bestLevel = Double.POSITIVE_INFINITY; // since the last acceptance
   private Nights nights; // null while there are too few runs
   private Standing standing; // null like the nights
   private OpenRegression open; // null if there is none
@@ -73,10 +78,12 @@ public final class BenchmarkTrack {
             ? State.FAILED
             : found.suspect() ? State.SUSPECT : found.improved() ? State.IMPROVED : State.PASSED;
     reference = nights.reference();
+    bestLevel = Math.min(bestLevel, reference.level());
     standing =
         new Standing(
             state,
             reference.level(),
+            reference.to() - reference.from(),
             found.limit(),
             found.noise(),
             nights.loss(judgedRuns, 0.5),
@@ -104,6 +111,7 @@ public final class BenchmarkTrack {
           new Standing(
               State.FAILED,
               costs[first],
+              1,
               margin,
               new NightlyNoise(0, 0, 0),
               costs[last] - costs[first],
@@ -124,12 +132,14 @@ public final class BenchmarkTrack {
       close(firstFailed, runs.size() - 1);
     }
     int last = runs.size() - 1;
+    bestLevel = Double.POSITIVE_INFINITY;
     restarts.add(alone ? last : Nights.beginning(costsFrom(0), last, margin));
     if (standing != null) {
       standing =
           new Standing(
               State.ACCEPTED,
               costs[last],
+              standing.referenceRuns(),
               standing.limit(),
               standing.noise(),
               0,
@@ -141,7 +151,8 @@ public final class BenchmarkTrack {
 
   /** Returns what the gate says of the latest run; empty if there are too few. */
   public Optional<Standing> standing() {
-    return Optional.ofNullable(standing);
+    return Optional.ofNullable(standing)
+        .map(it -> it.against(Math.min(bestLevel, it.level()), margin));
   }
 
   /** Returns the runs of the reference by which the latest run was judged. */

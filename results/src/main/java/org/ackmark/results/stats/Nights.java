@@ -101,13 +101,16 @@ public final class Nights {
     return count == LONG ? LONG : 0;
   }
 
-  /** Runs that scatter widely must be further off, or a few lucky ones would stay the reference. */
+  /** Against the very first runs, which may be lucky, runs that scatter must be further off. */
   private boolean beginsLoss(Reference now, int run) {
     if (costs[run] <= now.level + margin) {
       return false;
     }
     double middle = quantile(run, run + LONG, 0.75) - quantile(run, run + LONG, 0.25);
-    double scatter = Math.min(Math.min(2 * range(run, run + LASTING), 4 * middle), 3 * margin);
+    double scatter =
+        now.to - now.from >= MEDIUM
+            ? 0
+            : Math.min(Math.min(2 * range(run, run + LASTING), 4 * middle), 3 * margin);
     return quantile(run, run + LONG, 0.2) > now.level + margin
         && quantile(run, run + LONG, 0.5) > now.level + scatter;
   }

@@ -7,6 +7,7 @@ import org.ackmark.results.Labelled;
  * runs are indices in the series. Immutable.
  *
  * @param level the cost of the reference
+ * @param referenceRuns the number of its runs
  * @param limit how far runs may lie above that level
  * @param loss how far they do: the median of the {@code judgedRuns} latest ones
  * @param firstBad the run with which that loss began
@@ -15,6 +16,7 @@ import org.ackmark.results.Labelled;
 public record Standing(
     State state,
     double level,
+    int referenceRuns,
     double limit,
     NightlyNoise noise,
     double loss,
@@ -24,6 +26,8 @@ public record Standing(
   public enum State implements Labelled {
     PASSED,
     IMPROVED,
+    /** It is no worse than usual, but the noise leaves room for a loss beyond the margin. */
+    UNCERTAIN,
     /** It is worse than usual, and the next runs must decide. */
     SUSPECT,
     FAILED,
@@ -36,9 +40,44 @@ public record Standing(
     public boolean isOpen() {
       return this == FAILED || this == RECOVERING;
     }
+
+    /** Returns whether nothing points to a regression. That alone is no pass. */
+    public boolean isUsual() {
+      return this == PASSED || this == IMPROVED || this == UNCERTAIN;
+    }
+  }
+
+  /** Returns the 95 % confidence interval of the loss. */
+  public Interval interval() {
+    return noise.interval(loss, weight());
+  }
+
+  public double pValue() {
+    return noise.pValue(loss, weight());
+  }
+
+  private double weight() {
+    return Math.sqrt(1.0 / referenceRuns + 1.0 / judgedRuns);
+  }
+
+  /** Measures it from a better level, and lets it pass only if the margin is then ruled out. */
+  Standing against(double best, double margin) {
+    double gap = level - best;
+    boolean doubtful = state.isUsual() && interval().high() + gap > margin;
+    return new Standing(
+        doubtful ? State.UNCERTAIN : state,
+        best,
+        referenceRuns,
+        limit + gap,
+        noise,
+        loss + gap,
+        judgedRuns,
+        firstBad,
+        lastGood);
   }
 
   Standing then(State next, double itsLimit, double itsLoss) {
-    return new Standing(next, level, itsLimit, noise, itsLoss, 1, firstBad, lastGood);
+    return new Standing(
+        next, level, referenceRuns, itsLimit, noise, itsLoss, 1, firstBad, lastGood);
   }
 }

@@ -11,12 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
-import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replays the nightly job: gate, and promote unless the gate failed. */
 class NightsTest {
@@ -54,7 +55,7 @@ class NightsTest {
   private int runs;
   private String said;
   private GateResult result;
-  private Margin margin = Margin.DEFAULT;
+  private final Margin margin = Margin.DEFAULT;
   private BaselineGate gate;
   private BaselineStore store;
 
@@ -148,17 +149,6 @@ class NightsTest {
   }
 
   @Test
-  void shouldRememberAStrongerGuaranteeUntilTheWeakerIsAccepted() {
-    job(1);
-    night.guarantee = Guarantee.PROCESS_CRASH;
-    StoredRun weaker = Night.written(night.next(50), folder.resolve("weaker"));
-    assertEquals(Guarantee.POWER_LOSS, store.latestPoints(weaker, "main").getFirst().guarantee());
-    store.accept(weaker, "main");
-    assertEquals(
-        Guarantee.PROCESS_CRASH, store.latestPoints(night.next(50), "main").getFirst().guarantee());
-  }
-
-  @Test
   void shouldContinueTheSeriesAcrossAHarmlessChange() {
     steady();
     night.disk = "CM7";
@@ -202,6 +192,37 @@ class NightsTest {
     assertFalse(fails(job(0.7)), said);
   }
 
+  @ParameterizedTest
+  @ValueSource(doubles = {1.15, 1.2, 1.3, 1.5})
+  void shouldNeitherPassSlowNightsNorLetThemLowerANoisyReference(double factor) {
+    double[] good = {0.9, 1.08, 0.86, 0.99, 1.04, 1.07};
+    Arrays.stream(good).forEach(this::stored);
+    stored(good[0] / factor);
+    double reference = reference();
+    for (int i = 1; i < 3 * good.length; i++) {
+      stored(good[i % good.length] / factor);
+      assertTrue(result.outcome().compareTo(Outcome.INCONCLUSIVE) <= 0, said);
+      assertTrue(reference() >= reference, said);
+    }
+  }
+
+  @Test
+  void shouldNotLetADriftFromTheFirstNightMoveTheReference() {
+    for (int i = 0; i < 20; i++) {
+      double speed = Math.pow(0.985, i);
+      stored(speed);
+      if (i >= 3) {
+        assertEquals(0.985e5, reference(), 1, said);
+        assertTrue(speed > 0.985 / 1.1 || result.outcome() != Outcome.SAME, said);
+      }
+    }
+    assertEquals(Outcome.REGRESSED, result.outcome(), said);
+  }
+
+  private double reference() {
+    return result.comparisons().getFirst().judged().getFirst().base();
+  }
+
   @Test
   void shouldNotAbsorbARegressionIntoAYoungBaseline() {
     job(1);
@@ -231,7 +252,7 @@ class NightsTest {
     job(0.885);
     job(0.89);
     night.day++;
-    assertEquals(Outcome.SAME, job(0.89), said);
+    assertEquals(Outcome.INCONCLUSIVE, job(0.89), said);
   }
 
   @Test
@@ -289,7 +310,7 @@ class NightsTest {
     for (int i = 0; i < 26; i++) {
       stored((i % 3 == 2 ? 1 : 0.5) + i % 4 / 400.0);
     }
-    assertSaid("1 the same (1 only because noise has widened the limit)");
+    assertEquals(Outcome.INCONCLUSIVE, result.outcome(), said);
     assertSaid("since 2026-02-25, noise has widened its limit from 10 % to ");
   }
 
@@ -358,8 +379,7 @@ class NightsTest {
   }
 
   @Test
-  void shouldNeitherPassNorFailALevelAtAGivenMargin() {
-    margin = Margin.given(10);
+  void shouldNeitherPassNorFailALevelAtTheMargin() {
     steady();
     for (int i = 0; i < 12; i++) {
       assertEquals(Outcome.INCONCLUSIVE, job(0.912 + i % 2 * 0.006), said);
@@ -487,7 +507,8 @@ class NightsTest {
     StoredRun first = last;
     steady();
     assertEquals(0, firstFailure(3, n -> 1 + n / 100.0), said);
-    assertSaid("counts as luck");
+    assertEquals(Outcome.INCONCLUSIVE, result.outcome(), said);
+    assertSaid("perhaps by luck");
     store.accept(first, "main", List.of());
     assertEquals(Outcome.REGRESSED, job(1), said);
   }

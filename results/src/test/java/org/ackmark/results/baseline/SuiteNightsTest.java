@@ -117,7 +117,7 @@ class SuiteNightsTest {
 
   @Test
   @Tag("deep")
-  void shouldPassANoisySuiteAndSayWhatItSawUnlessTheMarginWasGiven() {
+  void shouldPassANoisySuiteOnlyByAMarginThatItRulesOut() {
     Job job = new Job(0, Noise.UNEQUAL, 25);
     String said = job.night(1, 10).notes().getLast();
     assertTrue(
@@ -129,8 +129,6 @@ class SuiteNightsTest {
     assertTrue(limit.find(), said);
     double time = 1 + Integer.parseInt(limit.group(1)) / 100.0;
     assertEquals(100 * (1 - 1 / time), Integer.parseInt(limit.group(2)), 1, said);
-    assertTrue(job.passing(10) >= 7);
-    job.given = true;
     assertEquals(0, job.passing(10));
     assertTrue(job.passing(150) >= 7);
   }
@@ -194,7 +192,6 @@ class SuiteNightsTest {
     private final Night calendar = new Night();
     private final Random random;
     private final Noise noise;
-    private boolean given;
     private List<Acceptance> accepted = List.of();
 
     Job(int series, Noise noise, int steadyNights) {
@@ -207,8 +204,7 @@ class SuiteNightsTest {
 
     Comparison night(double speed, int marginPercent) {
       StoredRun run = run(speed);
-      Margins margins =
-          Margins.all(given ? Margin.given(marginPercent) : new Margin(marginPercent, "test"));
+      Margins margins = Margins.all(new Margin(marginPercent, "test"));
       Comparison comparison =
           SeriesComparison.of(
               new GateReplay(

@@ -42,7 +42,7 @@ class BenchmarkTrackTest {
       assertEquals("RRFFF", states(108, 109, 125, 130, 128));
     }
     assertEquals(NOISY.length, track.standing().orElseThrow().firstBad());
-    assertEquals("RRP", states(108, 107, 108));
+    assertEquals("RRU", states(108, 107, 108), "it is over, but too noisy for a pass");
   }
 
   @Test
@@ -112,7 +112,7 @@ class BenchmarkTrackTest {
       states(100, 101, 130);
     }
     assertTrue(states(160, 160, 208, 160, 160, 208, 160, 160, 208, 160).endsWith("F"));
-    assertTrue(states(100, 101, 130, 100, 101, 130).endsWith("PPPP"));
+    assertTrue(states(100, 101, 130, 100, 101, 130).endsWith("UUUU"));
   }
 
   @Test
