@@ -44,9 +44,14 @@ final class ConfirmedBounds {
             .mapToLong(load -> load.ns(term.statistic()))
             .max()
             .orElse(0);
-    long limitNs =
-        BigDecimal.valueOf(BoundVerdict.CLEAR * worstNs).round(TWO_DIGITS_UP).longValue();
-    return term.allows(worstNs) ? term : new Slo.Term(term.statistic(), limitNs, false);
+    long neededNs =
+        Math.max(
+            Math.round(BoundVerdict.CLEAR * worstNs),
+            PooledLatency.measured(setting.blocks()).size() < TimeBudget.MIN_BLOCKS
+                ? 0
+                : setting.planNs(term.statistic()));
+    long limitNs = BigDecimal.valueOf(neededNs + 1).round(TWO_DIGITS_UP).longValue();
+    return term.allows(neededNs) ? term : new Slo.Term(term.statistic(), limitNs, false);
   }
 
   private static Slo.Term capped(Slo.Term term, Slo.Statistic most) {
@@ -62,6 +67,7 @@ final class ConfirmedBounds {
             Optional.of(slo),
             setting.loads().stream().map(load -> load.under(slo)).toList(),
             List.of(),
+            setting.searched(),
             setting.sharedStalls().stream().filter(it -> slo.exceedsMax(it.response())).toList(),
             setting.brokenPromise());
     return judged.outcome() == Outcome.MET;

@@ -21,6 +21,7 @@ import org.ackmark.results.summary.Sharing;
 import org.ackmark.results.tune.Alternative;
 import org.ackmark.results.tune.TuneResult;
 import org.ackmark.results.tune.TuneResultBuilder;
+import org.ackmark.results.tune.TuneWords;
 import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.tune.TunedSetting.Place;
 import org.ackmark.results.tune.TunedSetting.Time;
@@ -112,21 +113,15 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
         .curves(new CurveRecords(tuning.trials(), tuning.best().candidate()).all())
         .skippedKnobs(space.skippedKnobs())
         .baseline(baseline(tuning).orElse(null))
-        .planNs(outcome == Outcome.MET ? planNs(tuning) : null)
+        .planNs(outcome == Outcome.MET ? planNs(tuning.best()) : null)
         .build()
         .plusDiagnoses(diagnoses(tuning));
   }
 
-  /** The trials of the search count too, because they show the machine at another time. */
-  private Map<String, Long> planNs(TuningResult tuning) {
-    VerifiedSetting best = tuning.best();
-    Stream<LoadTestResult> searched =
-        tuning.trials().of(best.candidate()).stream()
-            .filter(it -> it.ratePerSecond() == best.finalist().ratePerSecond() && it.held());
-    List<LoadTestResult> loads = Stream.concat(best.blocks().stream(), searched).toList();
+  private static Map<String, Long> planNs(VerifiedSetting best) {
     Map<String, Long> ns = new LinkedHashMap<>();
     Stream.concat(best.terms().map(Slo.Term::statistic), Stream.of(Slo.Statistic.P99))
-        .forEach(it -> ns.put(it.label(), BlockStatistics.planNs(loads, it, best.ns(it))));
+        .forEach(it -> ns.put(it.label(), best.planNs(it)));
     return ns;
   }
 
@@ -361,6 +356,9 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
 
   /** Returns advice on how to decide an inconclusive result. */
   private String openAnswer(VerifiedSetting best) {
+    if (best.isOnlyPlanTooHigh()) {
+      return TuneWords.planTooHigh(planNs(best));
+    }
     int made = best.disturbed() + best.blocks().size();
     if (made < TimeBudget.MIN_BLOCKS && !best.isBroken()) {
       return "The time limit allowed only %s of %s verification rounds. Try again when nothing else uses"

@@ -197,7 +197,8 @@ final class Tuner {
     }
     if (!intact.isEmpty()) {
       verified.addAll(
-          new Verification(trials, requirement.slo(), affordable(intact, reservedNs), keptNs)
+          new Verification(
+                  trials, requirement.slo(), affordable(intact, reservedNs), table::of, keptNs)
               .run());
     }
     return verified;
@@ -211,7 +212,8 @@ final class Tuner {
   /** Verifies one more rate, and leaves half of the time for further ones. */
   private VerifiedSetting verifiedAlone(Finalist finalist, long reservedNs)
       throws IOException, InterruptedException {
-    return new Verification(trials, requirement.slo(), List.of(finalist), halfOfRest(reservedNs))
+    return new Verification(
+            trials, requirement.slo(), List.of(finalist), table::of, halfOfRest(reservedNs))
         .run()
         .getFirst();
   }

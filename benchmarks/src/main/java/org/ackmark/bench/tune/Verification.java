@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,14 +36,21 @@ final class Verification {
   private final TimedTrials trials;
   private final Optional<Slo> slo;
   private final List<Finalist> finalists;
+  private final Function<Candidate, List<LoadTestResult>> searched;
   private final long reservedNs;
   private final List<Map<Finalist, LoadTestResult>> blocks = new ArrayList<>();
 
   /** Creates a verification that leaves {@code reservedNs} of the budget for later work. */
-  Verification(TimedTrials trials, Optional<Slo> slo, List<Finalist> finalists, long reservedNs) {
+  Verification(
+      TimedTrials trials,
+      Optional<Slo> slo,
+      List<Finalist> finalists,
+      Function<Candidate, List<LoadTestResult>> searched,
+      long reservedNs) {
     this.trials = trials;
     this.slo = slo;
     this.finalists = finalists;
+    this.searched = searched;
     this.reservedNs = reservedNs;
   }
 
@@ -170,7 +178,9 @@ final class Verification {
           judged.stream().map(block -> block.get(each)).filter(Objects::nonNull).toList();
       List<LoadTestResult> counted = loads.stream().filter(isLeftOut.negate()).toList();
       List<LoadTestResult> leftOut = loads.stream().filter(isLeftOut).toList();
-      verified.add(new VerifiedSetting(each, slo, counted, leftOut, List.of(), null));
+      verified.add(
+          new VerifiedSetting(
+              each, slo, counted, leftOut, searched.apply(each.candidate()), List.of(), null));
     }
     return verified.stream().map(each -> SharedStalls.addedTo(each, verified)).toList();
   }

@@ -20,6 +20,7 @@ import org.ackmark.results.stats.RatioFamily;
  * @param leftOut the load tests that ran under unusual disk or CPU conditions. They can't prove
  *     that the configuration misses the objective, but a stall in one of them can make the result
  *     inconclusive
+ * @param searched its short trials in the search, which show the machine at another time
  * @param sharedStalls load tests of other configurations or rates in which a stall occurred that
  *     could equally have affected this configuration
  * @param brokenPromise a description of how the configuration violated its durability guarantee in
@@ -31,9 +32,21 @@ record VerifiedSetting(
     Optional<Slo> slo,
     List<LoadTestResult> blocks,
     List<LoadTestResult> leftOut,
+    List<LoadTestResult> searched,
     List<LoadTestResult> sharedStalls,
     String brokenPromise)
     implements VerifiedSettingBuilder.With {
+
+  /** Creates one without trials of the search. */
+  VerifiedSetting(
+      Finalist finalist,
+      Optional<Slo> slo,
+      List<LoadTestResult> blocks,
+      List<LoadTestResult> leftOut,
+      List<LoadTestResult> sharedStalls,
+      String brokenPromise) {
+    this(finalist, slo, blocks, leftOut, List.of(), sharedStalls, brokenPromise);
+  }
 
   /** Returns all of its loads, disturbed or not. */
   List<LoadTestResult> loads() {
@@ -52,7 +65,30 @@ record VerifiedSetting(
     return finalist.candidate();
   }
 
+  /** Returns whether it meets the objective, both in its load tests and in {@link #planNs}. */
   Outcome outcome() {
+    return isOnlyPlanTooHigh() ? Outcome.INCONCLUSIVE : tested();
+  }
+
+  /** Returns whether its load tests met the objective so narrowly that a later one may miss it. */
+  boolean isOnlyPlanTooHigh() {
+    return tested() == Outcome.MET && !terms().allMatch(it -> it.allows(planNs(it.statistic())));
+  }
+
+  /** Returns the time that a later test should not exceed. It needs at least two blocks. */
+  long planNs(Slo.Statistic statistic) {
+    return BlockStatistics.planNs(planned().toList(), statistic, ns(statistic));
+  }
+
+  private Stream<LoadTestResult> planned() {
+    Stream<LoadTestResult> alike =
+        searched.stream()
+            .filter(it ->
+                it.ratePerSecond() == finalist.ratePerSecond() && it.held() && !it.disturbed());
+    return Stream.concat(blocks.stream(), alike);
+  }
+
+  private Outcome tested() {
     if (brokenPromise != null) {
       return Outcome.NOT_MET;
     }
@@ -92,8 +128,13 @@ record VerifiedSetting(
     if (isBroken()) {
       return true;
     }
-    if (outcome() == Outcome.INCONCLUSIVE) {
-      return false;
+    if (outcome() == Outcome.INCONCLUSIVE) { // no further block takes the slowest out of the plan
+      return isOnlyPlanTooHigh()
+          && planned()
+              .anyMatch(load ->
+                  terms()
+                      .anyMatch(it ->
+                          !it.allows(Math.round(BoundVerdict.CLEAR * load.ns(it.statistic())))));
     }
     double share = typicalShare();
     return outcome() == Outcome.MET

@@ -67,9 +67,17 @@ class AlternativeSearchTest {
 
   /** The three quorums have a p99 of 1, 3 and 5 ms. */
   @ParameterizedTest
-  @CsvSource({"p99<11ms, 3 of 5", "p99<9ms, 3 of 5", "p99<5700us, 3 of 5", "p99<3400us, 2 of 3"})
-  void shouldNotPassOverAQuorumThatMeetsTheObjective(String slo, String quorum) throws Exception {
+  @CsvSource({"p99<11ms, 3 of 5", "p99<7200us, 3 of 5", "p99<5700us, 2 of 3", "p99<3400us, 1 of 1"})
+  void shouldTakeTheLargestQuorumWhosePlanMeetsTheObjective(String slo, String quorum)
+      throws Exception {
     assertEquals(quorum, tune(slo + ",20k/s", 10).best().candidate().alternative());
+  }
+
+  @Test
+  void shouldRecommendNothingIfEvenTheBestPlanMissesTheObjective() throws Exception {
+    TuningResult result = tune("p99<1150us,20k/s", 10);
+    assertEquals(Outcome.INCONCLUSIVE, result.outcome());
+    assertTrue(result.best().isOnlyPlanTooHigh());
   }
 
   /** Each machine has its own speed and noise, and is tuned for ever stricter objectives. */
@@ -81,7 +89,9 @@ class AlternativeSearchTest {
     long followerNs = random.nextLong(aloneNs / 4, 2 * aloneNs);
     double noise = random.nextDouble(0.03);
     List<Integer> replicas = new ArrayList<>();
-    for (double ns = 3.0 * (aloneNs + 4 * followerNs); ns > 1.15 * aloneNs; ns /= 1.3) {
+    for (double ns = 3.0 * (aloneNs + 4 * followerNs);
+        ns > 1.15 * BoundVerdict.CLEAR * aloneNs;
+        ns /= 1.3) {
       SimulatedTrials same = new SimulatedTrials(seed, noise).log(Variant.GROUP, aloneNs);
       same.followerNs = followerNs;
       Candidates all = candidates("p99<" + (long) ns + "ns,20k/s", "1,3,5");

@@ -34,7 +34,8 @@ class VerificationTest {
         List.of(Variant.GROUP, Variant.SYNC).stream()
             .map(variant -> new Finalist(Candidate.of(WalOptions.of(variant)), 500))
             .toList();
-    return new Verification(machine.timed(EASY, budgetNs), EASY.slo(), finalists, 0).run();
+    return new Verification(machine.timed(EASY, budgetNs), EASY.slo(), finalists, _ -> List.of(), 0)
+        .run();
   }
 
   @Test

@@ -17,6 +17,7 @@ import org.ackmark.results.text.Wrapping;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
 import org.ackmark.results.tune.TuneText;
+import org.ackmark.results.tune.TuneWords;
 
 /**
  * Renders the opening of the HTML report: the benchmark run's recommendations or its main finding.
@@ -92,6 +93,9 @@ final class AnswerSection {
 
   /** Returns a sentence for each objective of the run and its outcome. */
   private static List<String> objectives(RunView run) {
+    if (run.tuned().isPresent()) {
+      return List.of(new TuneWords(run.tuned().get()).answer());
+    }
     if (run.run().objectives() != null) {
       return run.run().objectives().stream().map(Objective::sentence).toList();
     }

@@ -3,6 +3,7 @@ package org.ackmark.results.tune;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -10,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.StoredObjective;
 import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.tune.TunedSetting.Time;
@@ -95,7 +95,9 @@ public record TuneWords(TuneResult result) {
     List<String> remarks = new ArrayList<>(result.notes());
     remarks.removeAll(diagnoses());
     if (result.planNs() != null) {
-      remarks.addFirst(plan());
+      remarks.addFirst(
+          "Plan for %s, which allows for variation between runs."
+              .formatted(times(result.planNs())));
     }
     if (result.settle() != null) {
       remarks.add(result.settle());
@@ -119,16 +121,16 @@ public record TuneWords(TuneResult result) {
     return remarks;
   }
 
-  private String plan() {
-    StoredObjective limits = StoredObjective.parse(result.bounds());
+  /** Says why a setting that passed its load tests is not recommended. */
+  public static String planTooHigh(Map<String, Long> planNs) {
+    return "The load tests passed, but another run may miss the objective: you would have to plan for %s. Relax --slo, or lower the rate."
+        .formatted(times(planNs));
+  }
+
+  private static String times(Map<String, Long> planNs) {
     List<String> times = new ArrayList<>();
-    result.planNs().forEach((name, ns) -> times.add("a " + name + " of " + Quantities.time(ns)));
-    return "Plan for %s, which allows for variation between runs.%s"
-        .formatted(
-            Phrases.listed("and", times),
-            limits.allows(result.planNs())
-                ? ""
-                : " That exceeds your limit, so another run may miss it.");
+    planNs.forEach((name, ns) -> times.add("a " + name + " of " + Quantities.time(ns)));
+    return Phrases.listed("and", times);
   }
 
   /** One short trial can't show a small gain, and none is worth a loss of data. */
