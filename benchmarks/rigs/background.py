@@ -29,7 +29,10 @@ THROTTLE = 150 << 20  # bytes per second
 
 
 def output(*words: str) -> str:
-    return subprocess.run(words, check=True, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True).stdout
+    ended = subprocess.run(words, check=False, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
+    if ended.returncode != 3:  # an inconclusive comparison is a result too
+        ended.check_returncode()
+    return ended.stdout
 
 
 def ackmark(folder: Path, *words: str) -> Any:

@@ -8,12 +8,13 @@ import java.util.stream.Stream;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
-import org.ackmark.results.Point;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.baseline.BaselineGate;
 import org.ackmark.results.baseline.Baselines;
 import org.ackmark.results.baseline.CpuPool;
+import org.ackmark.results.baseline.HeldGuarantees;
 import org.ackmark.results.baseline.RunFolder;
+import org.ackmark.results.ci.DeclaredGuarantees;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Side;
@@ -57,10 +58,15 @@ final class BaselineOptions {
       description = "Also write the history up to this run, with the verdict, as an HTML page.")
   private Path page;
 
-  /** The verdict on the speed, and the series from which it comes; null stands for none. */
-  record Speed(GateResult result, Baselines source, CpuPool series, PairedNights nights) {
+  /**
+   * The verdict on the speed, and the series from which it comes; null stands for none.
+   *
+   * @param lowered says which guarantees are weaker than in the base
+   */
+  record Speed(
+      GateResult result, String lowered, Baselines source, CpuPool series, PairedNights nights) {
     static Speed withoutSeries(GateResult result) {
-      return new Speed(result, null, null, null);
+      return new Speed(result, null, null, null, null);
     }
   }
 
@@ -77,8 +83,17 @@ final class BaselineOptions {
       all = PairedNights.read(nights).plus(Instant.now(), withCommits(run, builds));
       judged = List.of(all.judgedLast());
     }
+    String lowered =
+        builds.stream()
+            .flatMap(it -> DeclaredGuarantees.ofArm(run, it.candidate().name()).lowered().stream())
+            .findFirst()
+            .orElse(null);
     return new Speed(
-        GateResult.of(run.run().profileName(), run.environment(), judged), null, null, all);
+        GateResult.of(run.run().profileName(), run.environment(), judged),
+        lowered,
+        null,
+        null,
+        all);
   }
 
   /** The build of a third-party log is named after its files. */
@@ -119,17 +134,25 @@ final class BaselineOptions {
     }
     BaselineGate gate = gate(found, name, comparisons.options());
     CpuPool series = gate.continuedBy(candidate, comparisons.margins(candidate));
-    return new Speed(gate.result(series, Instant.now()), found, series, null);
+    GateResult result = gate.result(series, Instant.now());
+    DeclaredGuarantees declared = HeldGuarantees.of(candidate, found, name);
+    String accept = "; " + Comparison.TO_ACCEPT + ": " + gate.acceptance().of(candidate);
+    return new Speed(
+        declared.uncompared().map(result::withNote).orElse(result),
+        declared.lowered().map(why -> why + accept).orElse(null),
+        found,
+        series,
+        null);
   }
 
   private static Speed withOneResult(StoredRun base, StoredRun candidate, Comparisons comparisons) {
     Comparison files = comparisons.runs(List.of(base), List.of(candidate));
-    return Speed.withoutSeries(
-        GateResult.of(candidate.run().profileName(), candidate.environment(), List.of(files)));
-  }
-
-  List<Point> earlierPoints(Speed speed, StoredRun candidate) {
-    return speed.source == null ? List.of() : speed.source.latestPoints(candidate, name);
+    return new Speed(
+        GateResult.of(candidate.run().profileName(), candidate.environment(), List.of(files)),
+        DeclaredGuarantees.ofRuns(base, candidate).lowered().orElse(null),
+        null,
+        null,
+        null);
   }
 
   /**

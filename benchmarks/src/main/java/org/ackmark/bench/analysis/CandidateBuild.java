@@ -9,10 +9,8 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Observation;
-import org.ackmark.results.Point;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.ci.GuaranteeCheck;
-import org.ackmark.results.compare.Effect;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.CrashedLog;
@@ -58,29 +56,31 @@ final class CandidateBuild {
   /**
    * Returns the gate's result with the verdict on the guarantees.
    *
-   * @param stored the points that earlier runs had; empty if the run holds its own base
+   * @param lowered says which guarantees are weaker than in the base; null if none is
    * @param supplied the results of {@code --crashes}
    * @throws UsageException if one of them tested other code
    */
-  GateResult judge(List<Point> stored, List<CrashResult> supplied) {
+  GateResult judge(String lowered, List<CrashResult> supplied) {
     RunDirectory files = RunDirectory.open(run.path());
     List<LogInRun> logs = KnownLosses.logs(files);
     Optional<String> lost = ReplicaLosses.read(files).violation();
     if (lost.isPresent()) {
       return speed.with(new Verdict.Failed(lost.get()));
     }
-    Stream<Point> compared =
-        speed.comparisons().stream().flatMap(it -> it.judged().stream()).map(Effect::point);
-    return new GuaranteeCheck(
-            observations,
-            Stream.concat(stored.stream(), compared).toList(),
-            supplied.stream().flatMap(result -> ownRows(result, logs).stream()).toList(),
-            CrashResult.read(files).stream().flatMap(result -> result.rows().stream()).toList(),
-            Stream.concat(
-                    supplied.stream().flatMap(result -> ownFailures(result, logs)),
-                    CrashResult.read(files).stream().flatMap(result -> result.failures().stream()))
-                .toList())
-        .verdict()
+    Optional<Verdict> kept =
+        new GuaranteeCheck(
+                observations,
+                supplied.stream().flatMap(result -> ownRows(result, logs).stream()).toList(),
+                CrashResult.read(files).stream().flatMap(result -> result.rows().stream()).toList(),
+                Stream.concat(
+                        supplied.stream().flatMap(result -> ownFailures(result, logs)),
+                        CrashResult.read(files).stream()
+                            .flatMap(result -> result.failures().stream()))
+                    .toList())
+            .verdict();
+    // Nobody should be invited to accept a log that breaks even its lower guarantee.
+    return kept.filter(it -> lowered == null || it instanceof Verdict.Failed)
+        .or(() -> Optional.ofNullable(lowered).map(Verdict.Failed::new))
         .map(speed::with)
         .orElse(speed);
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.ci.DeclaredGuarantees;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.files.StoredRun;
@@ -25,7 +26,8 @@ import picocli.CommandLine.Parameters;
       "0:no regression; with --across, the differences were shown",
       "1:regressed",
       "3:inconclusive",
-      "5:a benchmark of the candidate failed or is missing, or the command failed"
+      "5:a benchmark of the candidate failed or is missing, or the command failed",
+      "6:a log of the candidate lowers its guarantee"
     },
     footer = {
       "",
@@ -80,11 +82,14 @@ final class CompareCommand extends AckmarkCommand {
       if (across != null) {
         throw new UsageException("--across needs two runs: a base and a candidate");
       }
-      return comparisons.arms(StoredRun.inPlace(runs.getFirst()), options.arm);
+      return options.compareArms(StoredRun.inPlace(runs.getFirst()));
     }
     List<StoredRun> base = StoredRun.oneOrAllUnder(runs.getFirst());
     List<StoredRun> candidate = StoredRun.oneOrAllUnder(runs.getLast());
     return List.of(
-        across != null ? comparisons.across(base, candidate) : comparisons.runs(base, candidate));
+        across != null
+            ? comparisons.across(base, candidate)
+            : DeclaredGuarantees.ofRuns(base.getLast(), candidate.getLast())
+                .applyTo(comparisons.runs(base, candidate)));
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.results.ResultsException;
+import org.ackmark.results.ci.DeclaredGuarantees;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.ComparisonTable;
 import org.ackmark.results.compare.Outcome;
@@ -49,9 +50,11 @@ public final class ComparisonOptions {
   @Option(names = "--json", description = "Print JSON on standard output.")
   private boolean json;
 
-  /** Compares each candidate arm of a run with its base. */
+  /** Compares the speed and the declared guarantees of a run's candidates with its base. */
   public List<Comparison> compareArms(StoredRun run) {
-    return comparisons().arms(run, null);
+    return comparisons().arms(run, arm).stream()
+        .map(it -> DeclaredGuarantees.ofArm(run, it.candidate().name()).applyTo(it))
+        .toList();
   }
 
   /**
@@ -98,7 +101,7 @@ public final class ComparisonOptions {
     }
   }
 
-  static ExitCode exitCode(Outcome outcome) {
+  public static ExitCode exitCode(Outcome outcome) {
     return switch (outcome) {
       case BROKEN -> ExitCode.DATA_LOST;
       case FAILED -> ExitCode.FAILED;

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "",
-      "Example: ackmark run gate --against origin/main --out run && ackmark gate run",
+      "Example: ackmark run gate --against origin/main --out run; ackmark gate run",
       "         ackmark gate --baseline baselines/ run --history history.html",
       "         ackmark gate --baseline old-jmh.json new-jmh.json",
       "",
@@ -72,8 +72,7 @@ final class GateCommand extends AckmarkCommand {
         StoredRun candidate = StoredRun.read(run);
         speed = speed(candidate);
         result =
-            new CandidateBuild(candidate, speed.result())
-                .judge(stored.earlierPoints(speed, candidate), crashes.results());
+            new CandidateBuild(candidate, speed.result()).judge(speed.lowered(), crashes.results());
       }
     } catch (ResultsException | UsageException e) {
       // otherwise CI would report the previous build's result for this build

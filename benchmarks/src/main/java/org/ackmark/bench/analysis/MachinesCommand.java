@@ -37,7 +37,8 @@ import picocli.CommandLine.Parameters;
     description = "Rank the disks of many machines in one table, from one run per machine.",
     exitCodeList = {
       "0:shown",
-      "2:invalid option or file; if a run can't be read, the others are shown"
+      "2:invalid option or file; if a run can't be read, the others are shown",
+      "3:inconclusive: the results of a disk are not reliable"
     },
     footer = {
       "",
@@ -118,7 +119,10 @@ final class MachinesCommand extends ResultCommand {
       }
       write(machines, format);
     }
-    return reader.leftOut().isEmpty() ? ExitCode.OK : ExitCode.USAGE;
+    if (!reader.leftOut().isEmpty()) {
+      return ExitCode.USAGE;
+    }
+    return machines.inconclusive() ? ExitCode.INCONCLUSIVE : ExitCode.OK;
   }
 
   private Format format() {

@@ -71,10 +71,13 @@ record LoadOutcome(
 
   /**
    * Returns whether every variant meets the objective. Inconclusive if a variant was not measured,
-   * or, without an objective, none was.
+   * or, without an objective, none was or the effect of the background I/O is not clear.
    */
   Outcome objective() {
-    boolean allTried = plan.slo().isEmpty() ? !variants.isEmpty() : variants.size() == plan.rows();
+    boolean allTried =
+        plan.slo().isEmpty()
+            ? !variants.isEmpty() && !BackgroundComparison.anyInconclusive(background)
+            : variants.size() == plan.rows();
     Outcome ofRest = allTried && sharedMiss().isEmpty() ? Outcome.MET : Outcome.INCONCLUSIVE;
     return Outcome.ofAll(
         Stream.concat(Stream.of(ofRest), objectives().stream().map(Objective::outcome)));

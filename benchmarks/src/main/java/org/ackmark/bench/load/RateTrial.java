@@ -149,7 +149,7 @@ public record RateTrial(Observation observation, boolean disturbed) {
     String judged = slo == null ? "p99 " + Quantities.time(response().p99Ns()) : terms(slo);
     String mark = status == Status.MISSED ? "  missed its rate" : "";
     String condition = disturbed ? "  (disturbed)" : "";
-    String lag = laggingFollower().map(it -> ", but " + it).orElse("");
+    String lag = laggingFollower().map(it -> ": " + it).orElse("");
     String verdict =
         slo == null
             ? ""
@@ -157,7 +157,9 @@ public record RateTrial(Observation observation, boolean disturbed) {
                 + Terms.cell(
                     switch (outcome(slo)) {
                       case MET ->
-                          syncsDropped ? Terms.INCONCLUSIVE + " (dropped syncs)" : Terms.PASSED;
+                          syncsDropped
+                              ? Terms.INCONCLUSIVE + " (dropped syncs)"
+                              : lag.isEmpty() ? Terms.PASSED : Terms.INCONCLUSIVE;
                       case INCONCLUSIVE -> Terms.INCONCLUSIVE;
                       case NOT_MET ->
                           missedBySharing(Optional.of(slo)).isPresent()

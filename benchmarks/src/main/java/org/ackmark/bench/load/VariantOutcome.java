@@ -48,7 +48,8 @@ record VariantOutcome(
     ENOUGH_COMMITS,
     LARGEST_SIZE,
     REAL_SYNCS,
-    ALL_HOSTS
+    ALL_HOSTS,
+    FOLLOWERS_KEEP_UP
   }
 
   VariantOutcome {
@@ -139,6 +140,13 @@ record VariantOutcome(
               case ALL_HOSTS ->
                   lostIn(confirmations())
                       .map(which -> new Gap(which, "repeat the load when all hosts answer"));
+              case FOLLOWERS_KEEP_UP ->
+                  Gap.ofAll(
+                      confirmations(),
+                      it ->
+                          it.laggingFollower()
+                              .map(lag ->
+                                  new Gap(lag, "lower the rate, or check its link and disk")));
             },
         switch (confirmations().size()) {
           case 0, 1 -> "measured once";

@@ -27,9 +27,10 @@ final class DiskRanking {
   }
 
   /**
-   * Prints what {@code ackmark machines} would, and writes a page with the first two side by side.
+   * Prints and returns what {@code ackmark machines} would, and writes a page with the first two
+   * side by side.
    */
-  void show(Terminal terminal, boolean json) {
+  Machines show(Terminal terminal, boolean json) {
     reader.leftOut().forEach(terminal::error);
     reader.notes().forEach(terminal::note);
     Machines machines = Machines.of(reader.disks(), Map.of());
@@ -42,5 +43,6 @@ final class DiskRanking {
     Path page = runs.getFirst().resolve(Report.FILE_OF_TWO);
     Report.write(runs.subList(0, 2), page);
     (json ? terminal.err() : terminal.out()).println("Side by side: " + page);
+    return machines;
   }
 }

@@ -24,9 +24,11 @@ import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.environment.Fingerprint;
+import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.text.Document;
+import org.ackmark.results.text.Shell;
 import org.ackmark.results.tradeoff.LoadNames;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.wal.spi.LogProvider;
@@ -38,11 +40,12 @@ import picocli.CommandLine.Spec;
     name = RunCommand.NAME,
     description = "Measure each log variant's performance and data loss in simulated power cuts.",
     exitCodeList = {
-      "0:measured",
-      "3:nothing was measured, because every benchmark was skipped",
+      "0:measured; of several builds, none has regressed",
+      "1:a compared build has regressed",
+      "3:inconclusive: too few results are reliable, or a comparison has no verdict",
       "4:the environment checks failed (see ackmark doctor)",
       "5:a benchmark or the command failed",
-      "6:a log lost more data, or synced less, than its guarantee allows",
+      "6:a log lost more data, or synced less, than its guarantee allows, or lowered it",
       "130:interrupted; the results so far are saved"
     },
     footer = {
@@ -142,10 +145,8 @@ public class RunCommand extends RunOptions {
         }
         worst = code.compareTo(worst) > 0 ? code : worst;
       }
-      if (!dryRun) {
-        all.show(terminal, json);
-      }
-      return worst;
+      boolean inconclusive = !dryRun && all.show(terminal, json).inconclusive();
+      return worst == ExitCode.OK && inconclusive ? ExitCode.INCONCLUSIVE : worst;
     }
   }
 
@@ -197,7 +198,7 @@ public class RunCommand extends RunOptions {
   }
 
   private String typedAgain() {
-    return profileIsFile() ? NAME + " " + profile : NAME;
+    return profileIsFile() ? NAME + " " + Shell.word(profile) : NAME;
   }
 
   private RunPlan plan(BuildTrees trees, boolean dry) throws IOException, InterruptedException {
@@ -291,18 +292,19 @@ public class RunCommand extends RunOptions {
     }
     Path failed = results.resolve(PowerCuts.FAILED);
     if (Files.isDirectory(failed)) {
-      notes()
-          .println("Replay the failed crash states with ackmark crash --replay: " + failed + "/*");
+      for (Path state : RunDirectory.entries(failed, _ -> true)) {
+        notes()
+            .println("To replay a failed crash state: ackmark crash --replay " + Shell.word(state));
+      }
     }
     if (recorded.observations().isEmpty() && Boolean.TRUE.equals(recorded.run().outOfTime())) {
       terminal.error("--time ran out during the warm-up; give more time, or list fewer values");
     }
     printWhere(results, recorded.run().status(), typedAgain());
-    if (!recorded.observations().isEmpty()) {
-      compare(StoredRun.read(results), results);
-    }
+    List<Comparison> builds =
+        recorded.observations().isEmpty() ? List.of() : compare(StoredRun.read(results), results);
     return new Ending(
-        report(results, recorded.observations(), outcome.exitCode(crashesSupplied)),
+        report(results, recorded.observations(), outcome.exitCode(crashesSupplied, builds)),
         outcome.openLoad());
   }
 
@@ -338,12 +340,10 @@ public class RunCommand extends RunOptions {
     return stopped;
   }
 
-  /**
-   * Compares the arms of a run that measured several builds. Sets no exit code: ackmark gate does.
-   */
-  private void compare(StoredRun run, Path results) {
+  /** Shows and returns the comparisons of a run's builds; none if it measured only one. */
+  private List<Comparison> compare(StoredRun run, Path results) {
     if (run.run().arms() == null) {
-      return;
+      return List.of();
     }
     ComparisonOptions defaults = new ComparisonOptions();
     List<Comparison> comparisons = defaults.compareArms(run);
@@ -352,5 +352,6 @@ public class RunCommand extends RunOptions {
       terminal.out().println();
       defaults.show(comparisons, verbose, terminal);
     }
+    return comparisons;
   }
 }

@@ -2,6 +2,7 @@ package org.ackmark.bench.run;
 
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.bench.analysis.ComparisonOptions;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.session.RecordedSession.Recorded;
@@ -12,6 +13,8 @@ import org.ackmark.results.Status;
 import org.ackmark.results.TypedCommand;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.Losses;
 import org.ackmark.results.crash.ReplicaLoss;
@@ -82,15 +85,42 @@ record RunOutcome(
             beside.isEmpty() ? null : beside));
   }
 
-  ExitCode exitCode(boolean crashesSupplied) {
+  /** Takes the comparisons of its builds; none if it measured only one. */
+  ExitCode exitCode(boolean crashesSupplied, List<Comparison> builds) {
     List<Observation> observations = recorded.observations();
     boolean broken =
         ofReplicas.anyBroken()
             || syncedTooRarely(observations)
             || (crashesSupplied && anyBroken(observations, losses));
     ExitCode code = broken ? ExitCode.DATA_LOST : code(plan, losses, recorded.run().status());
-    boolean nothing = observations.stream().allMatch(it -> it.status() == Status.SKIPPED);
-    return code == ExitCode.OK && nothing ? ExitCode.INCONCLUSIVE : code;
+    if (code == ExitCode.OK && builds.isEmpty()) {
+      return ofResults();
+    }
+    // A lowered guarantee outranks a failed benchmark, as in the gate.
+    ExitCode compared = builds.isEmpty() ? code : ComparisonOptions.exitCode(Outcome.worst(builds));
+    return code == ExitCode.OK || (code == ExitCode.FAILED && compared == ExitCode.DATA_LOST)
+        ? compared
+        : code;
+  }
+
+  /**
+   * Rows that only can't be told apart are no verdict, and neither is the noise that {@code
+   * --allow-busy} accepts.
+   */
+  private ExitCode ofResults() {
+    if (recorded.observations().stream().allMatch(it -> it.status() == Status.SKIPPED)) {
+      return ExitCode.INCONCLUSIVE;
+    }
+    if (!recorded.run().claimsFigures()) {
+      return ExitCode.OK;
+    }
+    if (sections.answers().unusable() != null) {
+      return ExitCode.of(sections.answers().unusable(), ExitCode.DATA_LOST);
+    }
+    return !plan.session().allowBusy()
+            && BackgroundComparison.anyInconclusive(sections.background())
+        ? ExitCode.INCONCLUSIVE
+        : ExitCode.OK;
   }
 
   /** Returns the load test that follows a comparison with third-party logs. */

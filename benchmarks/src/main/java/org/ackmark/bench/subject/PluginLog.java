@@ -85,6 +85,9 @@ record PluginLog(LogProvider plugin, Optional<String> missing, boolean underCore
     plugin.settings().ifPresent(text -> stated.put(ThirdPartyComparison.SETTINGS, text));
     plugin.adapterWork().ifPresent(text -> stated.put(ThirdPartyComparison.ADAPTER_WORK, text));
     stated.put(CrashedLog.CODE_VERSION, CodeVersion.of(plugin));
+    if (!syncs()) {
+      stated.put(CrashedLog.LOSS_WINDOW, lossWindow().knob());
+    }
     return Parameters.of(stated);
   }
 

@@ -100,7 +100,7 @@ class TwoBuildsIT {
                 + " workloads.threadKind=platform",
             BUILD,
             "--out=" + out);
-    assertEquals(0, invocation.code(), invocation.out());
+    assertEquals(6, invocation.code(), invocation.out()); // the candidate guarantees less
     StoredRun stored = StoredRun.read(out);
     assertEquals(new Run.Git(candidate, false), stored.run().measuredGit());
     assertEquals(
@@ -125,7 +125,7 @@ class TwoBuildsIT {
                 + " observation.time=200ms",
             BUILD, "--out=" + out);
 
-    assertEquals(0, invocation.code(), invocation.out());
+    assertEquals(6, invocation.code(), invocation.out());
     StoredRun stored = StoredRun.read(out);
     assertEquals(4 * 3, stored.observations().size());
     assertEquals(List.of("base", "base", "base", "candidate"), opened());
@@ -141,7 +141,7 @@ class TwoBuildsIT {
                 + " observation.time=100ms -p observation.warmUp=100ms",
             "--out=" + out);
 
-    assertEquals(0, invocation.code(), invocation.out());
+    assertEquals(3, invocation.code(), invocation.out());
     assertEquals(true, StoredRun.read(out).run().outOfTime());
   }
 

@@ -5,7 +5,6 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.results.Terms;
 import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.verdict.Verdict;
 
@@ -111,7 +110,7 @@ public record Answer(
   Optional<String> doubt() {
     return Optional.ofNullable(verdict)
         .filter(it -> !it.passed())
-        .map(it -> (notJudged() ? Terms.INCONCLUSIVE + ": " : "") + it.sentence() + ".");
+        .map(it -> (notJudged() ? "Not confirmed: " : "") + it.sentence() + ".");
   }
 
   /** Returns one sentence with a line for each log, followed by the note on losses. */

@@ -1,5 +1,6 @@
 package org.ackmark.results.answer;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import org.ackmark.results.summary.Work;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.Tradeoffs;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * The recommendations of a run: at most four choices from its main table, and those for its zones.
@@ -19,8 +21,10 @@ import org.ackmark.results.tradeoff.Tradeoffs;
  * @param all one recommendation per need, the strictest first; empty if the results justify none
  * @param notes notes that apply to all of them, one sentence each
  * @param nextCommand a command that tunes the first choice; null if none is suggested
+ * @param unusable why no row of the main table counts; null if one does
  */
-public record Answers(List<Answer> all, List<String> notes, String nextCommand) {
+public record Answers(
+    List<Answer> all, List<String> notes, String nextCommand, @JsonIgnore Verdict unusable) {
   /** Introduces {@link #nextCommand}. */
   public static final String NEXT =
       "To find the best settings for your own latency target and load, adapt this:";
@@ -34,6 +38,10 @@ public record Answers(List<Answer> all, List<String> notes, String nextCommand) 
   public Answers {
     all = List.copyOf(all);
     notes = List.copyOf(notes);
+  }
+
+  Answers(List<Answer> all, List<String> notes, String nextCommand) {
+    this(all, notes, nextCommand, null);
   }
 
   /** Returns the recommendations of a run with these tables. */
@@ -66,7 +74,7 @@ public record Answers(List<Answer> all, List<String> notes, String nextCommand) 
     if (ofLogs.nextCommand != null) {
       notes.add(COMMAND_NOTE + ofLogs.nextCommand);
     }
-    return new Answers(all, notes, ofLogs.nextCommand);
+    return new Answers(all, notes, ofLogs.nextCommand, ofLogs.unusable);
   }
 
   private static boolean onEngine(Observation observation) {

@@ -271,6 +271,12 @@ public record BackgroundComparison(
     return notes;
   }
 
+  /** Returns whether any comparison leaves open whether a separate disk helps. */
+  public static boolean anyInconclusive(List<BackgroundComparison> all) {
+    return all.stream()
+        .anyMatch(it -> it.separateDisk.conclusion() == SeparateDisk.Conclusion.INCONCLUSIVE);
+  }
+
   /** Returns the comparisons, each after a blank line. */
   public static Document document(List<BackgroundComparison> all) {
     Document text = new Document();

@@ -37,6 +37,10 @@ final class AcceptedFile {
     return Files.exists(run.resolve(ALL_CPUS));
   }
 
+  static boolean exists(Path run) {
+    return Files.exists(file(run));
+  }
+
   /** Returns the acceptances in a series of runs. */
   static List<Acceptance> of(List<StoredRun> runs) {
     return IntStream.range(0, runs.size())

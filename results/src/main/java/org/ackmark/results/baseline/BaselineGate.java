@@ -158,7 +158,7 @@ public record BaselineGate(Baselines baselines, String name, String options, Str
             run.profileHash());
   }
 
-  private AcceptCommand acceptance() {
+  public AcceptCommand acceptance() {
     return jobCommand == null ? this::promotion : AcceptCommand.ofJob(jobCommand);
   }
 
@@ -167,6 +167,6 @@ public record BaselineGate(Baselines baselines, String name, String options, Str
         .formatted(
             Shell.word(run.source()),
             Shell.word(baselines.root()),
-            (name.equals(MAIN) ? "" : " --name " + name) + options);
+            (name.equals(MAIN) ? "" : " --name " + Shell.word(name)) + options);
   }
 }

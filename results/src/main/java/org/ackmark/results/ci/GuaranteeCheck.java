@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
-import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CoverageText;
@@ -27,18 +26,15 @@ import org.ackmark.results.verdict.Verdict;
 
 /**
  * Judges whether the logs of a candidate build still keep their data. A log fails if the disk's
- * sync counts or a crash test contradict its guarantee, or if it guarantees less than its base.
- * Immutable.
+ * sync counts or a crash test contradict its guarantee. Immutable.
  *
  * @param observations the candidate's measurements
- * @param before the points of the base
  * @param requested the crash tests of the candidate's code that the user has supplied
  * @param known further crash tests of that code; they can fail a log, but need not be conclusive
  * @param failures the failing states of all these tests
  */
 public record GuaranteeCheck(
     List<Observation> observations,
-    List<Point> before,
     List<CrashRow> requested,
     List<CrashRow> known,
     List<FailingState> failures) {
@@ -50,7 +46,6 @@ public record GuaranteeCheck(
 
   public GuaranteeCheck {
     observations = List.copyOf(observations);
-    before = List.copyOf(before);
     requested = List.copyOf(requested);
     known = List.copyOf(known);
     failures = List.copyOf(failures);
@@ -113,7 +108,6 @@ public record GuaranteeCheck(
                 .flatMap(observation -> CountedSyncs.violation(observation).stream())
                 .findFirst()
                 .or(() -> lost(log))
-                .or(() -> weakened(log, own))
                 .ifPresent(why -> violations.add(log + ": " + why)));
     return violations;
   }
@@ -149,18 +143,6 @@ public record GuaranteeCheck(
                     : (groups.size() == 1 ? "failure group: " : "failure groups: ")
                         + String.join(", ", groups),
                 "to replay it: " + states.getFirst().replay());
-  }
-
-  private Optional<String> weakened(String log, List<Observation> own) {
-    Guarantee now = strongest(own.stream().map(Observation::point)).orElseThrow();
-    return strongest(before.stream().filter(it -> it.variant().equals(log)))
-        .filter(was -> was.compareTo(now) > 0)
-        .map(was ->
-            "its guarantee was lowered from '%s' to '%s'".formatted(was.label(), now.label()));
-  }
-
-  private static Optional<Guarantee> strongest(Stream<Point> points) {
-    return points.map(Point::guarantee).max(Comparator.naturalOrder());
   }
 
   private Optional<Gap> gap(Needed needed) {

@@ -74,7 +74,7 @@ public final class StepSummary {
   private static String head(GateResult result) {
     StringBuilder head = new StringBuilder();
     head.append("## Ackmark: ").append(result.outcome()).append("\n\n");
-    head.append(Markdown.escaped(result.sentence())).append("\n\n");
+    head.append(markdown(result.sentence())).append("\n\n");
     if (result.guarantee() != null && result.guarantee().passed()) {
       String kept = StoredVerdict.of(result.guarantee()).about("guarantee");
       head.append("- ").append(Markdown.escaped(kept)).append('\n');
@@ -138,9 +138,10 @@ public final class StepSummary {
 
   /** A command must stay as it is typed, also for those who read the file itself. */
   private static String markdown(String note) {
-    String[] parts = note.split(": ", 2);
-    return note.startsWith(Comparison.TO_ACCEPT) && parts[1].matches("[^`\\p{Cntrl}]+")
-        ? Markdown.escaped(parts[0]) + ": `" + parts[1] + "`"
+    int start = note.indexOf(Comparison.TO_ACCEPT);
+    int colon = start < 0 ? -1 : note.indexOf(": ", start);
+    return colon >= 0 && note.substring(colon + 2).matches("[^`\\p{Cntrl}]+")
+        ? Markdown.escaped(note.substring(0, colon)) + ": `" + note.substring(colon + 2) + "`"
         : Markdown.escaped(note);
   }
 }

@@ -38,6 +38,9 @@ public record CrashedLog(
   /** The knob of a third-party log under Ackmark's store: whether it keeps all its records. */
   public static final String GROWS = "logGrows";
 
+  /** The knob with the loss window that an adapter or a driver declares. Since 1.11. */
+  public static final String LOSS_WINDOW = "lossWindowNs";
+
   /** The setting of an observation that names the commit policy of a built-in log. */
   public static final String POLICY = "policy";
 

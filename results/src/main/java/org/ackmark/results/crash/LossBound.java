@@ -100,6 +100,11 @@ public record LossBound(long commits, long ns, long bytes) {
     return ns == UNLIMITED ? null : ns;
   }
 
+  /** Returns the time limit as the knob {@link CrashedLog#LOSS_WINDOW} stores it. */
+  public Object knob() {
+    return ns == UNLIMITED ? "unlimited" : ns;
+  }
+
   /** Returns the size limit as records store it: null if there is none. */
   public Long bytesOrNull() {
     return bytes == UNLIMITED ? null : bytes;

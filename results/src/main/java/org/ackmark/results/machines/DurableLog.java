@@ -16,8 +16,10 @@ import org.ackmark.results.tradeoff.Tradeoff;
  * @param storeKeptAll whether the store on it lost nothing in the run's simulated power cuts
  */
 public record DurableLog(Tradeoff row, CrashRow loss, boolean storeKeptAll) {
-  /** Two runs of one machine often differ by this factor. */
-  private static final double SAME = 1.05;
+  /**
+   * Runs at different times differ more than the blocks of one show; {@code tune} allows as much.
+   */
+  private static final double SAME = 1.25;
 
   private static final double CONFIDENCE = 0.95;
 
@@ -34,11 +36,16 @@ public record DurableLog(Tradeoff row, CrashRow loss, boolean storeKeptAll) {
     return row.limit() != null && row.limit().causes().stream().anyMatch(Limit.Cause::isCpu);
   }
 
+  /** Returns whether its rate was disturbed, or may not last. */
+  boolean isInDoubt() {
+    return !row.hasReliableRate() || row.unchecked();
+  }
+
   /** Returns whether it is clearly faster than the log of another run. */
   boolean leads(DurableLog other) {
     Interval shift = RankSum.shiftInterval(other.logRates(), logRates(), CONFIDENCE);
     // Too few measurements for an interval: their ranges must lie apart.
-    return !row.unchecked()
+    return !isInDoubt()
         && commitsPerSecond() >= SAME * other.commitsPerSecond()
         && (shift.bounded()
             ? shift.low() > 0

@@ -47,8 +47,7 @@ public record Machines(List<Group> groups) {
     private List<String> inDoubt() {
       return disks.stream()
           .map(RankedDisk::disk)
-          .filter(it ->
-              it.log() != null && (!it.log().row().hasReliableRate() || it.log().row().unchecked()))
+          .filter(it -> it.log() != null && it.log().isInDoubt())
           .map(MeasuredDisk::host)
           .toList();
     }
@@ -93,6 +92,11 @@ public record Machines(List<Group> groups) {
     return groups.stream().flatMap(group -> group.disks.stream()).toList();
   }
 
+  /** Returns whether {@link #sentence} ranks nothing, because some results are not reliable. */
+  public boolean inconclusive() {
+    return groups.stream().limit(1).anyMatch(it -> it.disks.size() > 1 && !it.inDoubt().isEmpty());
+  }
+
   /** Returns which disk is the fastest, without a full stop. There must be a disk. */
   public String sentence() {
     Group group = groups.getFirst();
@@ -102,7 +106,7 @@ public record Machines(List<Group> groups) {
           ? "A ranking needs at least two disks"
           : "No two disks were measured in the same way";
     }
-    if (!group.inDoubt().isEmpty()) {
+    if (inconclusive()) {
       return (Terms.INCONCLUSIVE + ": the results of %s are not reliable")
           .formatted(String.join(", ", group.inDoubt()));
     }
@@ -156,11 +160,7 @@ public record Machines(List<Group> groups) {
     boolean many = disk.manyWriters() != null && first.manyWriters() != null;
     DurableLog own = many ? disk.manyWriters() : disk.oneWriter();
     DurableLog best = many ? first.manyWriters() : first.oneWriter();
-    if (alike.size() == 1
-        || own == null
-        || best == null
-        || own.row().unchecked()
-        || best.row().unchecked()) {
+    if (alike.size() == 1 || own == null || best == null || own.isInDoubt() || best.isInDoubt()) {
       return "not compared";
     }
     if (disk.equals(first)) {

@@ -3,7 +3,6 @@ package org.ackmark.results.sweep;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.ackmark.results.Terms;
 import org.ackmark.results.stats.RatioFamily;
 import org.ackmark.results.sweep.Sweep.Line;
 import org.ackmark.results.sweep.Sweep.Panel;
@@ -40,8 +39,7 @@ record SweepSentences(Sweep sweep) {
     }
     return sentences.isEmpty()
         ? List.of(
-            "%s on %s: too few results are reliable."
-                .formatted(Terms.INCONCLUSIVE, sweep.axisName()))
+            "Too few results are reliable to show the effect of %s.".formatted(sweep.axisName()))
         : sentences;
   }
 

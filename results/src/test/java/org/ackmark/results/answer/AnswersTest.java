@@ -61,7 +61,7 @@ class AnswersTest {
                 + " of group (only 2 measurements)."),
         answers().all().stream().map(Answer::line).toList());
     assertEquals("sync", answers().all().getFirst().picks().getLast().variant(), "with one writer");
-    assertTrue(text().contains("Inconclusive: data loss is untested"), text());
+    assertTrue(text().contains("Not confirmed: data loss is untested"), text());
   }
 
   @Test

@@ -64,7 +64,7 @@ class FollowerSyncsTest {
             said(unknown.on("cyrene")),
             said(DURABLE.on("cyrene"), hidden.on("cyrene")))) {
       assertFalse(said.contains(TAKE), said);
-      assertTrue(said.matches(".*Inconclusive: [^;]*cyrene.*"), said);
+      assertTrue(said.matches(".*Not confirmed: [^;]*cyrene.*"), said);
     }
   }
 

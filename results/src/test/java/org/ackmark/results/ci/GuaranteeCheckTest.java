@@ -62,7 +62,7 @@ class GuaranteeCheckTest {
   void shouldFailIfOnlyOneBlockLacksSyncs() {
     GuaranteeCheck check =
         new GuaranteeCheck(
-            List.of(SYNCED, counted(64, 0, 0), SYNCED), List.of(), List.of(), List.of(), List.of());
+            List.of(SYNCED, counted(64, 0, 0), SYNCED), List.of(), List.of(), List.of());
     assertInstanceOf(Verdict.Failed.class, check.verdict().orElseThrow());
   }
 
@@ -98,14 +98,6 @@ class GuaranteeCheckTest {
       String summary = StepSummary.render(result, StepSummary.MAX_BYTES);
       assertTrue(summary.contains("guarantee not judged"), summary);
     }
-  }
-
-  @Test
-  void shouldFailACandidateThatGuaranteesLessThanItsBase() {
-    GateResult result = gate(journal(Guarantee.PROCESS_CRASH, 64).ok());
-    assertEquals(
-        "journal: its guarantee was lowered from 'power loss' to 'process crash'",
-        result.sentence());
   }
 
   @Test
@@ -166,7 +158,6 @@ class GuaranteeCheckTest {
     GuaranteeCheck killed =
         new GuaranteeCheck(
             List.of(journal(Guarantee.PROCESS_CRASH, 64).ok()),
-            List.of(),
             List.of(kills),
             List.of(),
             List.of());
@@ -246,7 +237,7 @@ class GuaranteeCheckTest {
     CrashRow old = covering(null);
     CrashRow lost = CrashRow.of(old.log(), CrashClass.POWER, "ext4", CrashSamples.lost(3, 1));
     String unasked =
-        new GuaranteeCheck(List.of(SYNCED), List.of(), List.of(), List.of(old), List.of())
+        new GuaranteeCheck(List.of(SYNCED), List.of(), List.of(old), List.of())
             .verdict()
             .orElseThrow()
             .sentence();
@@ -287,8 +278,7 @@ class GuaranteeCheckTest {
   }
 
   private static Optional<Verdict> check(Observation observation, CrashRow... supplied) {
-    return new GuaranteeCheck(
-            List.of(observation), List.of(FASTER.point()), List.of(supplied), List.of(), List.of())
+    return new GuaranteeCheck(List.of(observation), List.of(supplied), List.of(), List.of())
         .verdict();
   }
 

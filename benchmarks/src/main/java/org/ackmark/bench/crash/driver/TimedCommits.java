@@ -2,12 +2,15 @@ package org.ackmark.bench.crash.driver;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.ackmark.results.Cost;
+import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.crash.CrashedLog;
 import org.ackmark.results.latency.LatencyHistogram;
 
 /**
@@ -43,9 +46,16 @@ public record TimedCommits(
         Parameters.none());
   }
 
+  /** Returns the loss window of its promise, which a later run must keep. */
+  static Parameters knobs(Driver driver) {
+    return driver.promise().guarantee() == Guarantee.POWER_LOSS
+        ? Parameters.none()
+        : Parameters.of(Map.of(CrashedLog.LOSS_WINDOW, driver.promise().window().knob()));
+  }
+
   /** Returns the only observation of a driver, with a writer for each operation in flight. */
   Observation observation(Driver driver) {
-    return observation(Observation.of(point(driver, maxInFlight), 0, 0));
+    return observation(Observation.of(point(driver, maxInFlight), 0, 0).knobs(knobs(driver)));
   }
 
   Observation observation(ObservationBuilder builder) {
