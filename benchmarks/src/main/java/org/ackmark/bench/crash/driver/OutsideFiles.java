@@ -68,7 +68,7 @@ public final class OutsideFiles {
     if (files.isEmpty()) {
       return files;
     }
-    CallGate.Handler refusing = call -> target(call).filter(files::contains).isEmpty();
+    CallGate.Handler refusing = call -> target(call).filter(file -> files.contains(file) && !mayWrite(call, file)).isEmpty();
     return usual.equals(copies.lend(directory -> check(directory, refusing))) ? List.of() : files;
   }
 
@@ -107,14 +107,21 @@ public final class OutsideFiles {
 
   /** A log is at most examined, and then opened for writing. */
   private void add(Path file, PausedCall call) {
-    long flags = OPENS.contains(call.call()) ? call.arguments().get(pathArgument(call) + 1) : 0;
-    if (EXAMINES.contains(call.call())) {
-      examined.add(file);
-    } else if ((flags & (WRITE_ONLY | READ_WRITE | TRUNCATES)) == 0) {
-      read.add(file);
-    } else {
+    if (opensForWriting(call)) {
       written.add(file);
+    } else {
+      (EXAMINES.contains(call.call()) ? examined : read).add(file);
     }
+  }
+
+  private static boolean opensForWriting(PausedCall call) {
+    return OPENS.contains(call.call())
+        && (call.arguments().get(pathArgument(call) + 1) & (WRITE_ONLY | READ_WRITE | TRUNCATES)) != 0;
+  }
+
+  /** Returns whether a check needs the call only to write the file, as it would its log. */
+  private synchronized boolean mayWrite(PausedCall call, Path file) {
+    return opensForWriting(call) || (EXAMINES.contains(call.call()) && written.contains(file));
   }
 
   /** A file that the check has changed is its own from then on. */

@@ -1,5 +1,10 @@
 package org.ackmark.bench.crash.power;
 
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.bench.crash.lab.CrashNotes;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.ackmark.results.crash.LossTable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -114,6 +119,27 @@ class MyLogIT {
       assertTrue(
           why.proved().stream().anyMatch(c -> c.sentence().contains("any sync of `my.log`")),
           why::toString);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldBeCaughtOnlyIfItAppendsBehindATornRecord(boolean cutsOff) throws Exception {
+    String seek = "file.seek(end);";
+    use(
+        cutsOff
+            ? OwnLogSource.template()
+            : OwnLogSource.template().with("file.setLength(end);", "").with(seek, "file.seek(file.length());"));
+    String missing = LabRequirements.missing(List.of(FileSystemType.EXT4)).orElse("");
+    assumeTrue(missing.isEmpty(), "SKIPPED: " + missing);
+    TestedLog log = TestedLog.foreign(NAME);
+    CrashNotes notes = new CrashNotes(_ -> {}, _ -> {});
+    SplittableRandom random = new SplittableRandom(seed);
+    try (PowerHarness harness = PowerHarness.open(EXT4, folder)) {
+      PowerTally tally = new PowerTally(harness, new SmallestFailures(folder, 0), random, log.log(), notes);
+      new CrashesAfterRecovery(LoneWriterRuns.of(log, harness, seed), 1, tally, random, notes).run(() -> false);
+      assertEquals(!cutsOff, tally.isBroken(CrashClass.KERNEL), () -> "seed=" + seed);
+      assertEquals(cutsOff, notes.covered().contains(LossTable.TORN_APPEND));
     }
   }
 
