@@ -35,6 +35,7 @@ import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tradeoff.Tradeoffs;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.verdict.Verdict;
 
 /**
  * Gives an answer for each {@link Need}: its {@link Choice}, the price, and the evidence that is
@@ -69,14 +70,7 @@ record Choices(
         .ifPresent(which ->
             notes.add("A host was lost: %s. Measurements without it are marked.".formatted(which)));
     if (main.rows().stream().noneMatch(this::counts)) {
-      notes.add(
-          named(this::broken)
-              .map(logs -> Terms.FAILED + ": the guarantee of " + logs + " does not hold.")
-              .orElse(
-                  Terms.INCONCLUSIVE
-                      + ": none of these results is reliable. Run again when the machine is"
-                      + " idle."));
-      return new Answers(List.of(), notes, null);
+      return withoutRows(notes);
     }
     List<Choice> choices = needs.stream().flatMap(need -> choice(need, main).stream()).toList();
     notes.addAll(Choice.ties(choices));
@@ -151,6 +145,21 @@ record Choices(
     return covered(row)
         .flatMap(it -> MeasuredLoad.beyond(it, List.of(load(row))))
         .map(how -> row.title() + " " + how + ".");
+  }
+
+  /** Whoever allows a busy machine has asked for figures despite it, and gets no verdict. */
+  private Answers withoutRows(List<String> notes) {
+    Optional<String> broken =
+        named(this::broken).map(logs -> "the guarantee of " + logs + " does not hold");
+    if (broken.isPresent()) {
+      notes.add(Terms.FAILED + ": " + broken.get() + ".");
+      return new Answers(List.of(), notes, null, new Verdict.Failed(broken.get()));
+    }
+    boolean expected = run.command().contains("--allow-busy");
+    Gap gap = new Gap("none of these results is reliable", "Run again when the machine is idle");
+    String word = expected ? "No recommendation" : Terms.INCONCLUSIVE;
+    notes.add("%s: %s. %s.".formatted(word, gap.reason(), gap.remedy()));
+    return new Answers(List.of(), notes, null, expected ? null : new Verdict.NotJudged(gap));
   }
 
   private boolean counts(Tradeoff row) {
