@@ -1,13 +1,13 @@
 package org.ackmark.bench.command;
 
-import java.util.stream.Stream;
-import org.ackmark.bench.profile.Parameter;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.session.PrivateOptions;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -56,11 +56,13 @@ public final class StoredOptions {
   static boolean isPrivate(OptionSpec option) {
     Class<?> type = option.auxiliaryTypes()[0];
     return option.paramLabel().equals(COMMAND)
-        || ((type == String.class || type == Path.class) && Stream.of(option.names()).noneMatch(StoredOptions::isListed));
+        || ((type == String.class || type == Path.class)
+            && Stream.of(option.names()).noneMatch(StoredOptions::isListed));
   }
 
   private static boolean isListed(String name) {
     return LISTED.contains(name)
-        || Parameter.ALL.stream().anyMatch(it -> it.option() != null && it.option().name().equals(name));
+        || Parameter.ALL.stream()
+            .anyMatch(it -> it.option() != null && it.option().name().equals(name));
   }
 }

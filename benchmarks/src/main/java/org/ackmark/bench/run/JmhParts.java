@@ -28,7 +28,8 @@ final class JmhParts implements AutoCloseable {
   JmhParts(RunDirectory results) throws IOException {
     this.results = results;
     this.folder = Files.createDirectories(results.file(FOLDER));
-    this.unredacted = Files.createTempDirectory("ackmark-parts-" + ProcessHandle.current().pid() + "-");
+    this.unredacted =
+        Files.createTempDirectory("ackmark-parts-" + ProcessHandle.current().pid() + "-");
   }
 
   /** Returns a file for JMH to write, which {@link #close} deletes. */

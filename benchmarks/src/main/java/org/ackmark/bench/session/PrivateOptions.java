@@ -60,7 +60,7 @@ public record PrivateOptions(Map<String, List<String>> values, Set<String> comma
    * Returns a redactor that also keeps the values out of messages. In the command that repeats a
    * failure, a shell variable takes the place of each.
    */
-  Redactor hiddenBy(Redactor redactor, List<String> words) {
+  public Redactor hiddenBy(Redactor redactor, List<String> words) {
     List<String> all = values.values().stream().flatMap(List::stream).toList();
     Redactor hiding = redactor.hidingWordsOf(all, hiddenIn(words));
     for (String option : values.keySet()) {

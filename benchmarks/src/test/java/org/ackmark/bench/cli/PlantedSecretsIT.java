@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.LabRequirements;
-import org.ackmark.bench.run.DiskFolder;
 import org.ackmark.bench.process.OwnLogSource;
+import org.ackmark.bench.run.DiskFolder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Plants a secret with an innocent name in each place from which Ackmark takes text, and searches all
- * that the commands write. The tested programs repeat their secrets in their errors.
+ * Plants a secret with an innocent name in each place from which Ackmark takes text, and searches
+ * all that the commands write. The tested programs repeat their secrets in their errors.
  */
 class PlantedSecretsIT {
   private static final Pattern SECRET = Pattern.compile("(?i)planted[a-z0-9]*");
@@ -67,11 +67,13 @@ class PlantedSecretsIT {
     OwnLogSource.template()
         .with(
             "return ++appended;",
-            "throw new IOException(\"denied \" + System.getenv(\"COLOUR\") + System.getProperty(\"colour\"));")
+            "throw new IOException(\"denied \" + System.getenv(\"COLOUR\") +"
+                + " System.getProperty(\"colour\"));")
         .compile(folder.path().resolve("own"));
     String own = " --allow-busy --log-path FOLDER/own --dir FOLDER/PLANTED10 --variant my-log";
 
-    ackmark("run " + profile + own + " --variant group --out OUT/run").said("denied PLANTED1PLANTED2");
+    ackmark("run " + profile + own + " --variant group --out OUT/run")
+        .said("denied PLANTED1PLANTED2");
     ackmark("load --rate 20/s --time 250ms --warm-up 100ms --out OUT/load" + own).said("PLANTED1");
     ackmark("tune --slo p99<1h --rate 1200/s --time 20m --out OUT/tune" + own).said("PLANTED1");
 
@@ -98,7 +100,8 @@ class PlantedSecretsIT {
     for (String line :
         List.of(
             "baseline promote FOLDER/jmh/old.json --to OUT/baselines",
-            "gate FOLDER/jmh/new.json --baseline OUT/baselines --markdown OUT/summary.md --junit OUT/junit.xml --history OUT/history.html",
+            "gate FOLDER/jmh/new.json --baseline OUT/baselines --markdown OUT/summary.md --junit"
+                + " OUT/junit.xml --history OUT/history.html",
             "report FOLDER/jmh/new.json --format markdown --out OUT/report.md",
             "export FOLDER/jmh/new.json --format benchfmt --out OUT/export.txt")) {
       Invocation ended = Invocation.of(words(line).toArray(String[]::new));
@@ -112,7 +115,8 @@ class PlantedSecretsIT {
 
   @Test
   void shouldLetOnlyTheOwnerResumeWithoutTheCommands() throws Exception {
-    Process first = start(words("crash --class kill --time 1h --dir FOLDER/data --out OUT/crash", PROGRAM));
+    Process first =
+        start(words("crash --class kill --time 1h --dir FOLDER/data --out OUT/crash", PROGRAM));
     while (first.isAlive() && !Files.exists(out.resolve("crash/crash.json"))) {
       Thread.sleep(20);
     }
@@ -143,8 +147,10 @@ class PlantedSecretsIT {
 
   @Test
   void shouldLetOnlyTheOwnerReplayWithoutTheCommands() throws Exception {
-    LabRequirements.missing(List.of(FileSystemType.EXT4)).ifPresent(why -> assumeTrue(false, "SKIPPED: " + why));
-    ackmark("crash --class power --fs ext4 --states 3 --dir FOLDER/data --out OUT/crash", PROGRAM).ended(6);
+    LabRequirements.missing(List.of(FileSystemType.EXT4))
+        .ifPresent(why -> assumeTrue(false, "SKIPPED: " + why));
+    ackmark("crash --class power --fs ext4 --states 3 --dir FOLDER/data --out OUT/crash", PROGRAM)
+        .ended(6);
     Path state;
     try (Stream<Path> saved = Files.list(out.resolve("crash/failed"))) {
       state = saved.filter(it -> it.toString().endsWith(".gz")).sorted().findFirst().orElseThrow();
@@ -205,7 +211,8 @@ class PlantedSecretsIT {
 
   private List<String> words(String line) {
     return Stream.of(line.split(" ", -1))
-        .map(it -> it.replaceFirst("^OUT", "FOLDER/out").replace("FOLDER", folder.path().toString()))
+        .map(
+            it -> it.replaceFirst("^OUT", "FOLDER/out").replace("FOLDER", folder.path().toString()))
         .toList();
   }
 

@@ -196,6 +196,9 @@ public final class Redactor {
     if (IDENTITY.contains(field) && !names.isEmpty()) {
       return new Redactor(true, paths, List.of(), words, parts).redact(field, node);
     }
+    if (field.equals("causes") && !words.isEmpty()) { // they name files, and quote no program
+      return new Redactor(true, paths, names, List.of(), parts).redact(field, node);
+    }
     return switch (node) {
       case ObjectNode object -> redact(object);
       case ArrayNode array -> redact(field, array);

@@ -1,8 +1,5 @@
 package org.ackmark.results.baseline;
 
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.ackmark.results.Observation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.PointName;
-import org.ackmark.results.compare.Margin;
-import org.ackmark.results.compare.Margins;
 import org.ackmark.results.environment.Fingerprint;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
@@ -45,9 +42,11 @@ class RenamingTest {
   /** Stores a baseline with these parameters, as an earlier release wrote them. */
   private Path stored(String... parameters) throws IOException {
     String[] marks = Stream.of("n=0", "n=1").limit(parameters.length).toArray(String[]::new);
-    Path copy = new BaselineStore(folder.resolve("baselines")).promote(night("01", 5, marks), "main");
+    Path copy =
+        new BaselineStore(folder.resolve("baselines")).promote(night("01", 5, marks), "main");
     Path file = copy.resolve(RunDirectory.OBSERVATIONS);
-    String text = Files.readString(file).replace("\"jvmArgs\":\"", "\"jvmArgs\":\"-Xmx1g -Da=hunter2");
+    String text =
+        Files.readString(file).replace("\"jvmArgs\":\"", "\"jvmArgs\":\"-Xmx1g -Da=hunter2");
     for (int i = 0; i < marks.length; i++) {
       text = text.replace(marks[i], parameters[i]);
     }
@@ -70,12 +69,14 @@ class RenamingTest {
           store=<user>-jdbc                        | store=map                       | true
           url=http://a url=http://b                | url=http://a url=http://c       | true
           """)
-  void shouldMissOnlyABenchmarkThatIsGone(String before, String after, boolean gone) throws IOException {
+  void shouldMissOnlyABenchmarkThatIsGone(String before, String after, boolean gone)
+      throws IOException {
     stored(before.split(" ", -1));
 
     StoredRun later = night("02", 5.001, after.split(" ", -1));
 
-    Baseline series = new BaselineStore(folder.resolve("baselines")).of(later, "main").orElseThrow();
+    Baseline series =
+        new BaselineStore(folder.resolve("baselines")).of(later, "main").orElseThrow();
     StoredRun earlier = series.plus(later).runs().getFirst();
 
     assertEquals(gone, !points(earlier).equals(points(later)), points(earlier)::toString);
@@ -88,7 +89,8 @@ class RenamingTest {
     Files.writeString(copy.resolve("accepted"), PointName.of(point(StoredRun.read(copy))) + "\n");
     StoredRun later = night("02", 5.001, "store=redis");
 
-    Baseline series = new BaselineStore(folder.resolve("baselines")).of(later, "main").orElseThrow();
+    Baseline series =
+        new BaselineStore(folder.resolve("baselines")).of(later, "main").orElseThrow();
 
     assertFalse(series.accepted().getFirst().covers(point(later)));
     assertTrue(series.plus(later).accepted().getFirst().covers(point(later)));
@@ -120,8 +122,14 @@ class RenamingTest {
     StoredRun like = night("01", 5, "n=0");
     ObjectNode profile = (ObjectNode) like.run().profile().deepCopy();
     profile.removeAll().putObject(StoredRun.DRIVER_COST).put("driver", Fingerprint.hash(label));
-    var observation = like.observations().getFirst().withPoint(Point.ofJmh("commit", label, "avgt", 1));
-    return new StoredRun(like.path(), like.run().withProfile(profile), like.environment(), List.of(observation), false);
+    var observation =
+        like.observations().getFirst().withPoint(Point.ofJmh("commit", label, "avgt", 1));
+    return new StoredRun(
+        like.path(),
+        like.run().withProfile(profile),
+        like.environment(),
+        List.of(observation),
+        false);
   }
 
   private static Point point(StoredRun run) {
