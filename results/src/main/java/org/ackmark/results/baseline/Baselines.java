@@ -1,8 +1,6 @@
 package org.ackmark.results.baseline;
 
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,29 +56,5 @@ public sealed interface Baselines permits BaselineStore, RunFolder {
   /** Says which runs may be in the wrong order; empty if the order is known. */
   default Optional<String> unknownOrder() {
     return Optional.empty();
-  }
-
-  /**
-   * Returns each benchmark of a run as it was stored last, with the guarantee that it had then. All
-   * series of that name count, because another guarantee starts a new series.
-   */
-  default List<Point> latestPoints(StoredRun run, String name) {
-    if (run.fromJmh()) { // it has no guarantee
-      return List.of();
-    }
-    Map<List<Object>, Point> latest = new HashMap<>();
-    runs(name)
-        .filter(other -> !other.run().startedAt().isAfter(run.run().startedAt()))
-        .sorted(Comparator.comparing(other -> other.run().startedAt()))
-        .flatMap(other -> Renaming.of(other, run).run().observations().stream())
-        .forEach(each -> latest.put(benchmark(each.point()), each.point()));
-    return run.observations().stream()
-        .flatMap(each -> Stream.ofNullable(latest.get(benchmark(each.point()))))
-        .distinct()
-        .toList();
-  }
-
-  private static List<Object> benchmark(Point point) {
-    return List.of(point.benchmark(), point.variant(), point.params());
   }
 }

@@ -94,6 +94,7 @@ public record CostBlocks(Driver driver, Optional<Driver> against, int blocks, lo
         ObservationBuilder observation =
             Observation.of(point, block, position)
                 .arm(arm == null ? null : arm.name())
+                .knobs(TimedCommits.knobs(driver))
                 .metric(CountedSyncs.MAX_IN_FLIGHT, commits.maxInFlight());
         trial
             .syncsPerCommit()
