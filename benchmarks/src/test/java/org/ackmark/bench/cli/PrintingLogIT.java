@@ -61,9 +61,10 @@ class PrintingLogIT {
   private static Path printingLog(DiskFolder folder) throws IOException {
     String opening = "return new OneFile(directory);";
     String print =
-        "new java.io.FileOutputStream(java.io.FileDescriptor.out).write(\"%s\".getBytes());";
+        "new java.io.FileOutputStream(java.io.FileDescriptor.out).write(\"%s\".getBytes());"
+            .formatted(BANNER);
     return OwnLogSource.template()
-        .with(opening, print.formatted(BANNER) + opening)
+        .with(opening, print + opening)
         .compile(folder.path().resolve("log"));
   }
 }

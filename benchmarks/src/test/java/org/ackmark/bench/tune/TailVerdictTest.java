@@ -3,6 +3,7 @@ package org.ackmark.bench.tune;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.ResultsException;
 import org.ackmark.results.files.DurableFile;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
@@ -96,7 +98,7 @@ class TailVerdictTest {
   @Test
   void shouldNotJudgeOrQuoteTheMaximumByTheTypicalBlock() {
     assertAnswer(Outcome.NOT_MET, "max 900 ms", tune(MAX, inFirstBlock(STALLED)));
-    assertAnswer(Outcome.MET, "max 900 ms", tune("max<1s,800/s", inFirstBlock(STALLED)));
+    assertAnswer(Outcome.MET, "max 900 ms", tune("max<3s,800/s", inFirstBlock(STALLED)));
   }
 
   @Test
@@ -104,7 +106,7 @@ class TailVerdictTest {
     TuneResult result = tune(P99, inFirstBlock(STALLED));
     assertAnswer(Outcome.NOT_MET, "p99 900 ms", result);
     assertEquals(TimeBudget.MIN_BLOCKS, result.best().blocks());
-    assertAnswer(Outcome.MET, "took 900 ms", tune(P99, inFirstBlock(stalled(2, null))));
+    assertAnswer(Outcome.INCONCLUSIVE, "plan for", tune(P99, inFirstBlock(stalled(2, null))));
   }
 
   @Test
@@ -169,7 +171,7 @@ class TailVerdictTest {
     TuneResult result =
         tune(P99, n -> n < TimeBudget.FINALISTS ? QUICK : stalled(3, Interference.PAUSES));
     assertAnswer(Outcome.INCONCLUSIVE, "The machine paused in 4 of 5 load tests", result);
-    assertAnswer(Outcome.INCONCLUSIVE, "--slo 'p99<1200ms' and --slo 'p95<10ms' at 800/s", result);
+    assertAnswer(Outcome.INCONCLUSIVE, "--slo 'p99<2300ms' and --slo 'p95<10ms' at 800/s", result);
   }
 
   @Test
@@ -238,7 +240,7 @@ class TailVerdictTest {
   }
 
   @Test
-  void shouldNotMergeServiceTimesOrFailOnATornFile(@TempDir Path run) throws Exception {
+  void shouldNotMergeServiceTimesOrSkipATornFile(@TempDir Path run) throws Exception {
     RunDirectory results = RunDirectory.createAt(run, Redactor.none());
     Instant now = Instant.parse("2026-01-31T12:00:00Z");
     DurableFile.replace(
@@ -250,7 +252,7 @@ class TailVerdictTest {
                     Timing.RESPONSE, now, now.plusSeconds(1), STALLED.histogram()))));
     Files.writeString(run.resolve("torn.hlog"), "Tag=response,1");
     assertEquals(STALLED.response(), LoadTrials.responses(results, "whole").latency());
-    assertNull(LoadTrials.responses(results, "torn"));
+    assertThrows(ResultsException.class, () -> LoadTrials.responses(results, "torn"));
     assertNull(LoadTrials.responses(results, "absent"));
   }
 }
