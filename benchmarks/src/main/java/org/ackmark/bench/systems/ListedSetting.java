@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.bench.crash.driver.Driver;
@@ -14,10 +16,13 @@ import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
+import org.ackmark.bench.process.CommandName;
 import org.ackmark.bench.process.Tool;
 import org.ackmark.bench.process.ToolException;
+import org.ackmark.bench.session.PrivateOptions;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.json.Redactor;
 import org.ackmark.results.systems.DocumentedLoss;
 import org.ackmark.results.systems.Setup;
 import org.ackmark.results.text.Shell;
@@ -112,11 +117,24 @@ record ListedSetting(
     return DriverGuarantee.of(documented.bound());
   }
 
-  /** Returns the {@code ackmark crash} command that crashes it again. */
+  /** Returns a redactor that also keeps a driver's command out of the results. */
+  Redactor hiddenBy(Redactor redactor) {
+    return kind == Kind.EXEC
+        ? new PrivateOptions(Map.of("--exec", List.of(located())), Set.of("--exec"))
+            .hiddenBy(redactor, List.of("--exec", located()))
+        : PrivateOptions.NONE.hiddenBy(redactor, List.of(command));
+  }
+
+  /**
+   * Returns the {@code ackmark crash} command that crashes it again. It is stored, so a variable
+   * stands for a private command.
+   */
   String repeat(CrashClass crashClass, String fileSystem) {
     String what =
         switch (kind) {
-          case EXEC -> "--exec " + Shell.quoted(command);
+          case EXEC ->
+              "--exec "
+                  + (CommandName.isListed(command) ? Shell.quoted(command) : "\"$ACKMARK_EXEC\"");
           case VARIANT -> "--variant " + command;
           case LOG -> "--log " + command;
         };

@@ -216,7 +216,8 @@ final class LossRuns implements PowerLab.Schedule {
                 .filter(each -> !before.failures().contains(each))
                 .toList());
     // A system that fails names its files.
-    MeasuredSystems.write(folder, after, Redactor.standard().hiding(work, "target"));
+    MeasuredSystems.write(
+        folder, after, running.hiddenBy(Redactor.standard().hiding(work, "target")));
     losses.put(running, after);
   }
 
