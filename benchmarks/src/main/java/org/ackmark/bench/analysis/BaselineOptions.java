@@ -147,12 +147,8 @@ final class BaselineOptions {
 
   private static Speed withOneResult(StoredRun base, StoredRun candidate, Comparisons comparisons) {
     Comparison files = comparisons.runs(List.of(base), List.of(candidate));
-    return new Speed(
-        GateResult.of(candidate.run().profileName(), candidate.environment(), List.of(files)),
-        DeclaredGuarantees.ofRuns(base, candidate).lowered().orElse(null),
-        null,
-        null,
-        null);
+    return Speed.withoutSeries(
+        GateResult.of(candidate.run().profileName(), candidate.environment(), List.of(files)));
   }
 
   /**

@@ -153,7 +153,7 @@ class AlternativeSearchTest {
 
   @Test
   void shouldJudgeEachQuorumWithoutAGivenRate() throws Exception {
-    assertEquals("2 of 3", tune("p99<4ms", 5).best().candidate().alternative());
+    assertEquals("2 of 3", tune("p99<4800us", 5).best().candidate().alternative());
     assertEquals(3, told.size());
   }
 

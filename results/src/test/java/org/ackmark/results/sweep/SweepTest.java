@@ -230,7 +230,7 @@ class SweepTest {
             .endsWith("with 16 writers; there is no reliable result with 64 writers."),
         text(""));
     observations.replaceAll(it -> it.disturbed("busy"));
-    assertTrue(sentences("").getFirst().startsWith("Inconclusive"), text(""));
+    assertTrue(sentences("").getFirst().startsWith("Too few results are reliable"), text(""));
   }
 
   @Test
