@@ -30,6 +30,7 @@ public final class HeldGuarantees {
                 .runs(name)
                 .filter(other -> !other.run().startedAt().isAfter(run.run().startedAt()))
                 .sorted(Comparator.comparing(other -> other.run().startedAt()))
+                .map(other -> Renaming.of(other, run).run())
                 .toList();
     Predicate<StoredRun> sameProfile = it -> it.run().profileName().equals(run.run().profileName());
     boolean newProfile = earlier.stream().noneMatch(sameProfile);
