@@ -68,7 +68,9 @@ public final class OutsideFiles {
     if (files.isEmpty()) {
       return files;
     }
-    CallGate.Handler refusing = call -> target(call).filter(file -> files.contains(file) && !mayWrite(call, file)).isEmpty();
+    CallGate.Handler refusing =
+        call ->
+            target(call).filter(file -> files.contains(file) && !mayWrite(call, file)).isEmpty();
     return usual.equals(copies.lend(directory -> check(directory, refusing))) ? List.of() : files;
   }
 
@@ -116,7 +118,8 @@ public final class OutsideFiles {
 
   private static boolean opensForWriting(PausedCall call) {
     return OPENS.contains(call.call())
-        && (call.arguments().get(pathArgument(call) + 1) & (WRITE_ONLY | READ_WRITE | TRUNCATES)) != 0;
+        && (call.arguments().get(pathArgument(call) + 1) & (WRITE_ONLY | READ_WRITE | TRUNCATES))
+            != 0;
   }
 
   /** Returns whether a check needs the call only to write the file, as it would its log. */

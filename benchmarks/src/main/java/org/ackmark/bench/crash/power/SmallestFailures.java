@@ -210,7 +210,7 @@ final class SmallestFailures {
   private static String conditions(CrashableRun run, CrashState state) {
     if (FuaCrashes.needsFua(run.trace(), state)) {
       return "on a disk with FUA, such as NVMe, where a direct `O_DSYNC` write flushes no other"
-                 + " write, ";
+          + " write, ";
     }
     return HiddenReplacements.areShownBy(run.testedFs())
         ? "on " + HiddenReplacements.WHERE + ", "

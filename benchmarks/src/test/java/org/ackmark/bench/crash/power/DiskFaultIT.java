@@ -173,7 +173,7 @@ class DiskFaultIT {
             runs.preparedFiles(),
             runs.held(),
             runs.recorded(),
- runs.continues());
+            runs.continues());
     DiskFaultTrial trial =
         new DiskFaultTrial(
             harness, hanging, CrashClass.EIO, runs.moments(STALL_NS), new SplittableRandom(SEED));

@@ -1,10 +1,5 @@
 package org.ackmark.bench.crash.power;
 
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.bench.crash.lab.CrashNotes;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.ackmark.results.crash.LossTable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.bench.crash.killed.VictimRunner.Load;
+import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemLike;
@@ -33,11 +29,15 @@ import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.process.OwnLogSource;
 import org.ackmark.bench.process.Plugin;
 import org.ackmark.bench.subject.Logs;
+import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.crash.LossTable;
 import org.ackmark.wal.spi.ForeignLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the template for a user's own log. It is in no build, because users compile it. */
 @Timeout(300)
@@ -129,15 +129,19 @@ class MyLogIT {
     use(
         cutsOff
             ? OwnLogSource.template()
-            : OwnLogSource.template().with("file.setLength(end);", "").with(seek, "file.seek(file.length());"));
+            : OwnLogSource.template()
+                .with("file.setLength(end);", "")
+                .with(seek, "file.seek(file.length());"));
     String missing = LabRequirements.missing(List.of(FileSystemType.EXT4)).orElse("");
     assumeTrue(missing.isEmpty(), "SKIPPED: " + missing);
     TestedLog log = TestedLog.foreign(NAME);
     CrashNotes notes = new CrashNotes(_ -> {}, _ -> {});
     SplittableRandom random = new SplittableRandom(seed);
     try (PowerHarness harness = PowerHarness.open(EXT4, folder)) {
-      PowerTally tally = new PowerTally(harness, new SmallestFailures(folder, 0), random, log.log(), notes);
-      new CrashesAfterRecovery(LoneWriterRuns.of(log, harness, seed), 1, tally, random, notes).run(() -> false);
+      PowerTally tally =
+          new PowerTally(harness, new SmallestFailures(folder, 0), random, log.log(), notes);
+      new CrashesAfterRecovery(LoneWriterRuns.of(log, harness, seed), 1, tally, random, notes)
+          .run(() -> false);
       assertEquals(!cutsOff, tally.isBroken(CrashClass.KERNEL), () -> "seed=" + seed);
       assertEquals(cutsOff, notes.covered().contains(LossTable.TORN_APPEND));
     }
