@@ -55,7 +55,9 @@ class ShortCommandsIT {
   @Test
   void shouldFindNoLossAfterKillingALog() throws IOException {
     Invocation ended =
-        Invocation.of(arguments("crash --class kill --variant group --states 2 --seed 1 --dir DATA --out OUT"));
+        Invocation.of(
+            arguments(
+                "crash --class kill --variant group --states 2 --seed 1 --dir DATA --out OUT"));
     assertEquals(3, ended.code(), ended::toString);
     assertTrue(ended.out().matches("(?s)Inconclusive.*group +none +too few.*"), ended::toString);
   }
