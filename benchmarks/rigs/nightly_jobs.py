@@ -84,7 +84,7 @@ def month(team: Team, source: pathlib.Path) -> None:
     team.job("night 10, slower", {1})
     team.job("accept", {0}, "accept")
     team.job("night 11, accepted", {0, 3})
-    team.job("night 12, accepted", {0})
+    team.job("night 12, accepted", {0, 3})
     last = team.size()
     files, fetched = ((last[it] - first[it]) / (last[0] - first[0]) * 365 / 2**20 for it in (1, 2))
     print(f"{last[0]} runs are stored. At this rate a year has {files:.1f} MiB of files, or {fetched:.1f} MiB in Git.")
