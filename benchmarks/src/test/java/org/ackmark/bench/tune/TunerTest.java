@@ -71,16 +71,17 @@ class TunerTest {
   @Test
   @Tag("deep")
   void shouldRarelyAcceptASettingThatMissesTheObjective() {
-    long wrong = IntStream.range(0, 200).filter(seed -> acceptsAMiss(seed, 0.2)).count();
+    long wrong =
+        IntStream.range(0, 200).filter(seed -> atLimit(seed, 0.2).outcome() == Outcome.MET).count();
     assertTrue(wrong <= 20, "wrong in " + wrong + " of 200"); // 1 in 20 by its confidence
-    assertTrue( // stopping only at a clear result makes errors so rare that 200 runs may have none
-        IntStream.range(0, 1_000).anyMatch(seed -> acceptsAMiss(seed, 0.4)),
+    assertTrue( // the plan catches what the interval lets through
+        IntStream.range(0, 1_000).anyMatch(seed -> atLimit(seed, 0.4).best().isOnlyPlanTooHigh()),
         "with no error at all the interval would be too wide");
   }
 
-  private static boolean acceptsAMiss(int seed, double noise) {
+  private static TuningResult atLimit(int seed, double noise) {
     SimulatedTrials trials = new SimulatedTrials(seed, noise).log(Variant.MMAP_GROUP, 2_000_001);
-    return tune("p99<2ms,20k/s", trials).outcome() == Outcome.MET;
+    return tune("p99<2ms,20k/s", trials);
   }
 
   @Test
