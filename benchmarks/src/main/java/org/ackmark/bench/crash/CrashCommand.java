@@ -24,12 +24,14 @@ import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.session.Experiment;
+import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.crash.CrashAnswer;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.LossTable;
 import org.ackmark.results.json.JsonText;
+import org.ackmark.results.json.Redactor;
 import org.ackmark.results.verdict.Verdict;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -187,9 +189,11 @@ public final class CrashCommand extends RecordingCommand {
   private ExitCode show(CrashSession.Ended ended, CrashOptions options) {
     CrashResult result = ended.result();
     terminal.overwrite("");
+    SessionOptions session = options.session();
     print(
         json
-            ? JsonText.pretty(result)
+            ? JsonText.pretty(
+                result, session.privateOptions().hiddenBy(Redactor.ofMessages(), session.command()))
             : LossTable.document(result, verbose).render(terminal.style()));
     printWhere(ended.results(), ended.status(), NAME);
     ExitCode code = code(options.answer(result, ended.status()));

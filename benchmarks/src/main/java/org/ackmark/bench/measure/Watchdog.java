@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.process.HelperThread;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.json.Redactor;
 
 /**
  * Terminates this JVM if the log under test hangs, because a hung thread can't be stopped in any
@@ -113,18 +115,22 @@ public final class Watchdog implements AutoCloseable {
 
   /** Writes the stacks of all threads, virtual ones too, and says where they are. */
   private String dumpThreads() {
-    boolean recorded = log.runDirectory() != null;
     try {
-      Path file =
-          recorded
-              ? Path.of(log.runDirectory(), log.histogram() + ".threads.txt")
-              : Files.createTempFile("ackmark-", ".threads.txt");
-      Files.deleteIfExists(file);
+      Path dump = Files.createTempFile("ackmark-", ".threads.txt");
+      Files.delete(dump); // the JVM insists on a new file
       ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
           .dumpThreads(
-              file.toAbsolutePath().toString(),
+              dump.toAbsolutePath().toString(),
               HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
-      return "see the thread dump " + (recorded ? file.getFileName() : file);
+      if (log.runDirectory() == null) {
+        return "see the thread dump " + dump;
+      }
+      // A log may name its threads after a host or a login.
+      Path stored = Path.of(log.runDirectory(), log.histogram() + ".threads.txt");
+      Redactor redactor = Redactor.standard().hidingWordsOf(List.of(), List.of());
+      Files.writeString(stored, redactor.redact(Files.readString(dump)));
+      Files.delete(dump);
+      return "see the thread dump " + stored.getFileName();
     } catch (IOException e) {
       return "no thread dump could be saved: " + e.getMessage();
     }

@@ -2,6 +2,8 @@ package org.ackmark.results.json;
 
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ackmark.results.environment.JvmArguments;
@@ -22,6 +24,17 @@ final class PrivateWords {
 
   private static final Pattern MIXED = Pattern.compile("(?=.*\\d)(?=.*\\p{L})[^/].*");
 
+  /** The words of Ackmark's own verdicts, which commands such as {@code git commit} use too. */
+  private static final Set<String> LISTED =
+      Set.of(
+          """
+          acknowledged before broken cannot command commit commits damaged delete directory driver
+          failed failure guarantee kernel missing operation operations output passed prepare process
+          program record records recovery rename repeat result states synced system timeout update
+          writes written
+          """
+              .split("\\s+"));
+
   private PrivateWords() {}
 
   /** Returns the words of a command, and the value in an option such as {@code -pVALUE}. */
@@ -29,7 +42,11 @@ final class PrivateWords {
     return SEPARATORS.stream()
         .flatMap(separator -> separator.splitAsStream(text))
         .flatMap(word -> Stream.of(word.strip(), word.replaceFirst("^-\\w", "").strip()))
-        .filter(DISTINCT.asMatchPredicate());
+        .filter(PrivateWords::isPrivate);
+  }
+
+  private static boolean isPrivate(String word) {
+    return DISTINCT.matcher(word).matches() && !LISTED.contains(word.toLowerCase(Locale.ROOT));
   }
 
   /** Returns the values of this process's environment variables and unlisted JVM arguments. */
@@ -47,7 +64,7 @@ final class PrivateWords {
    */
   private static Stream<String> inValue(String value) {
     return Stream.concat(
-        Stream.of(value).filter(DISTINCT.asMatchPredicate()),
+        Stream.of(value).filter(PrivateWords::isPrivate),
         of(value).filter(MIXED.asMatchPredicate()));
   }
 }

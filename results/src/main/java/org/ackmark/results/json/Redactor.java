@@ -38,7 +38,7 @@ import tools.jackson.databind.node.StringNode;
  */
 public final class Redactor {
   private static final Redactor NONE =
-      new Redactor(false, List.of(), List.of(), List.of(), List.of());
+      new Redactor(Scope.NOTHING, List.of(), List.of(), List.of(), List.of());
 
   /** Fields whose texts come from this project, from JMH or from the kernel's own vocabulary. */
   private static final Set<String> VOCABULARY =
@@ -60,15 +60,21 @@ public final class Redactor {
   private static final Set<String> MESSAGES =
       Set.of("found", "reason", "remark", "warnings", "unexplained", "sentence", "remedy");
 
-  private final boolean active;
+  private enum Scope {
+    NOTHING,
+    MESSAGES,
+    ALL
+  }
+
+  private final Scope scope;
   private final List<Rule> paths;
   private final List<Rule> names;
   private final List<Rule> words;
   private final List<Rule> parts;
 
   private Redactor(
-      boolean active, List<Rule> paths, List<Rule> names, List<Rule> words, List<Rule> parts) {
-    this.active = active;
+      Scope scope, List<Rule> paths, List<Rule> names, List<Rule> words, List<Rule> parts) {
+    this.scope = scope;
     this.paths = List.copyOf(paths);
     this.names = List.copyOf(names);
     this.words = List.copyOf(words);
@@ -119,7 +125,12 @@ public final class Redactor {
 
   /** Returns a redactor that hides only text that matches a pattern. */
   public static Redactor patternsOnly() {
-    return new Redactor(true, List.of(), List.of(), List.of(), List.of());
+    return new Redactor(Scope.ALL, List.of(), List.of(), List.of(), List.of());
+  }
+
+  /** Returns a redactor that hides no path or name, for text that its user reads at once. */
+  public static Redactor ofMessages() {
+    return new Redactor(Scope.MESSAGES, List.of(), List.of(), List.of(), List.of());
   }
 
   /** Returns a copy that also hides a path: as given, made absolute and with links resolved. */
@@ -127,7 +138,7 @@ public final class Redactor {
     List<Rule> more = new ArrayList<>(paths);
     more.addAll(Rule.forPath(path, label));
     more.sort(Comparator.comparingInt(Rule::length).reversed());
-    return new Redactor(active, more, names, words, parts);
+    return new Redactor(scope, more, names, words, parts);
   }
 
   /** Returns a copy that also hides a name wherever it occurs as a whole word. */
@@ -135,7 +146,7 @@ public final class Redactor {
     List<Rule> more = new ArrayList<>(names);
     more.addAll(Rule.forName(name, label));
     more.sort(Comparator.comparingInt(Rule::length).reversed());
-    return new Redactor(active, paths, more, words, parts);
+    return new Redactor(scope, paths, more, words, parts);
   }
 
   /**
@@ -153,14 +164,14 @@ public final class Redactor {
             .map(Rule::forPrivateWord)
             .sorted(Comparator.comparingInt(Rule::length).reversed())
             .toList();
-    return new Redactor(active, paths, names, hidden, parts);
+    return new Redactor(scope, paths, names, hidden, parts);
   }
 
   /** Returns a copy that replaces a part of the commands that reproduce failures. */
   public Redactor replacing(String part, String replacement) {
     List<Rule> more = new ArrayList<>(parts);
     more.add(Rule.of(Pattern.quote(part) + "(?= |$)", Matcher.quoteReplacement(replacement)));
-    return new Redactor(active, paths, names, words, more);
+    return new Redactor(scope, paths, names, words, more);
   }
 
   /** Returns a copy that also hides the host name, the serial numbers and the target paths. */
@@ -177,11 +188,13 @@ public final class Redactor {
 
   /** Redacts a text that may be a message. */
   public String redact(String text) {
-    return active ? Rule.apply(words, withoutNames(text)) : text;
+    return scope != Scope.NOTHING
+        ? Rule.apply(words, withoutNames(Rule.apply(Rule.CREDENTIALS, text)))
+        : text;
   }
 
   public JsonNode redact(JsonNode tree) {
-    return active ? redact("", tree) : tree;
+    return scope != Scope.NOTHING ? redact("", tree) : tree;
   }
 
   private String withoutNames(String text) {
@@ -189,15 +202,17 @@ public final class Redactor {
   }
 
   private String withoutPaths(String text) {
-    return Rule.apply(Rule.HOMES, Rule.apply(paths, Rule.apply(Rule.FIRST, text)));
+    return scope == Scope.ALL
+        ? Rule.apply(Rule.HOMES, Rule.apply(paths, Rule.apply(Rule.FIRST, text)))
+        : text;
   }
 
   private JsonNode redact(String field, JsonNode node) {
     if (IDENTITY.contains(field) && !names.isEmpty()) {
-      return new Redactor(true, paths, List.of(), words, parts).redact(field, node);
+      return new Redactor(scope, paths, List.of(), words, parts).redact(field, node);
     }
     if (field.equals("causes") && !words.isEmpty()) { // they name files, and quote no program
-      return new Redactor(true, paths, names, List.of(), parts).redact(field, node);
+      return new Redactor(scope, paths, names, List.of(), parts).redact(field, node);
     }
     return switch (node) {
       case ObjectNode object -> redact(object);
@@ -232,11 +247,13 @@ public final class Redactor {
       case "mountOptions" -> withoutPaths(MountOptions.storable(text));
       case "replay" -> { // must still run, and a relative path says nothing of the machine
         List<Rule> absolute = paths.stream().filter(Rule::isOfAbsolutePath).toList();
-        yield new Redactor(true, absolute, names, words, parts)
+        yield new Redactor(scope, absolute, names, words, parts)
             .withoutNames(Rule.apply(parts, text));
       }
       case String _ when MESSAGES.contains(field) -> redact(Rule.apply(parts, text));
-      default -> VOCABULARY.contains(field) ? withoutPaths(text) : withoutNames(text);
+      case String _ when VOCABULARY.contains(field) -> withoutPaths(text);
+      case String _ when Rule.isSecret(field, text) -> "<secret>";
+      default -> withoutNames(Rule.apply(Rule.CREDENTIALS, text));
     };
   }
 }

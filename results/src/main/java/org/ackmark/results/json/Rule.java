@@ -21,6 +21,23 @@ record Rule(Pattern pattern, String replacement, int length) {
 
   private static final int SHORTEST_NAME = 2;
 
+  private static final String SECRET =
+      "[\\w.-]*(?:password|passwd|passphrase|secret|token|(?:api|access|private)[-_.]?key|credential)"
+          + "[\\w.-]*";
+
+  private static final Pattern SECRET_NAME = Pattern.compile("(?i)" + SECRET);
+
+  /**
+   * For the text that no list can vouch for: what a tested program says about itself, which it may
+   * have read from its own files.
+   */
+  static final List<Rule> CREDENTIALS =
+      List.of(
+          of("(?i)(?<![\\w.-])(" + SECRET + "\\s*[=:]\\s*)(\"[^\"]*\"|\\S+)", "$1<secret>"),
+          of("://[^/\\s:@]+:[^/\\s@]+@", "://<secret>@"),
+          of("\\b(?:(?:AKIA|ASIA)[0-9A-Z]{16}|gh[pousr]_[A-Za-z0-9]{20,})\\b", "<secret>"),
+          of("\\beyJ[\\w-]{8,}\\.[\\w-]+\\.[\\w-]*", "<secret>"));
+
   /** Applied before the rules for paths. */
   static final List<Rule> FIRST =
       List.of(
@@ -44,6 +61,11 @@ record Rule(Pattern pattern, String replacement, int length) {
 
   static Rule of(String regex, String replacement) {
     return new Rule(Pattern.compile(regex), replacement, 0);
+  }
+
+  /** A count or a switch, such as {@code tokens=100}, is no secret whatever its name suggests. */
+  static boolean isSecret(String field, String value) {
+    return SECRET_NAME.matcher(field).matches() && !value.matches("\\d{1,7}|true|false");
   }
 
   static String apply(List<Rule> rules, String text) {

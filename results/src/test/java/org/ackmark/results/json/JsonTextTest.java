@@ -82,7 +82,7 @@ class JsonTextTest {
     String text =
         """
         {
-          "schemaVersion": "1.10",
+          "schemaVersion": "1.11",
           "methodVersion": 1,
           "toolVersion": "0.1.0",
           "id": "2026-01-31T120000Z-quick",

@@ -136,6 +136,33 @@ class RedactorTest {
   }
 
   @Test
+  void shouldNotStoreACredentialThatAProgramHasReadFromItsOwnFile() {
+    JsonNode said =
+        tree(
+            """
+            {"found":"no postgres://app:hunter2@db, password=hunter2","knobs":{"dbPassword":"hunter2","sync":"on"}}
+            """);
+
+    assertEquals(
+        tree(
+            """
+            {"found":"no postgres://<secret>@db, password=<secret>","knobs":{"dbPassword":"<secret>","sync":"on"}}
+            """),
+        REDACTOR.redact(said));
+  }
+
+  @Test
+  void shouldNotHideTheWordsOfAVerdictOrThePathsInPrintedJson() {
+    Redactor redactor =
+        Redactor.ofMessages()
+            .hidingWordsOf(List.of("git commit -m swordfish || echo failed"), List.of());
+
+    assertEquals(
+        "a commit failed for <private> in /home/alice",
+        redactor.redact("a commit failed for swordfish in /home/alice"));
+  }
+
+  @Test
   void shouldNotRenameAProfileOrAParameterAfterAMachine() {
     JsonNode run = tree("{\"profile\":{\"variants\":[\"db7\"]},\"params\":{\"store\":\"alice\"}}");
 

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
+import org.ackmark.results.json.Redactor;
 
 /**
  * How one crash state of a third-party log failed, as a name such as {@code
@@ -18,6 +19,8 @@ import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
  * @param circumstances all that hold for this state, the most telling first
  */
 public record Symptom(String kind, List<String> circumstances) {
+  private static final Redactor PRIVATE = Redactor.ofMessages().hidingWordsOf(List.of(), List.of());
+
   private static final int ERROR_WORDS = 6;
   private static final String FAULTS =
       "missing-records|timeout|phantom-record|corrupt-record|torn-tail|error";
@@ -56,10 +59,10 @@ public record Symptom(String kind, List<String> circumstances) {
         : new Symptom(test + ":" + what, List.of());
   }
 
-  /** Leaves out paths and numbers. */
+  /** Leaves out paths, numbers, and the words that results must not hold. */
   private static String words(String error) {
-    return Stream.of(error.toLowerCase(Locale.ROOT).split("\\s+"))
-        .filter(word -> !word.matches(".*[0-9/].*"))
+    return Stream.of(PRIVATE.redact(error).toLowerCase(Locale.ROOT).split("\\s+"))
+        .filter(word -> !word.matches(".*([0-9/]|<private>|<secret>).*"))
         .map(word -> word.replaceAll(".*\\.(?=[a-z])|[^a-z]", ""))
         .filter(word -> !word.isEmpty())
         .limit(ERROR_WORDS)
