@@ -29,7 +29,10 @@ public final class OutsideFiles {
   private static final int READ_WRITE = 2; // O_RDWR
   private static final int TRUNCATES = 0x200; // O_TRUNC
   private static final Set<SystemCall> OPENS = Set.of(SystemCall.OPEN, SystemCall.OPENAT);
-  private static final Set<SystemCall> READS = EnumSet.range(SystemCall.READ, SystemCall.PREADV);
+  private static final Set<SystemCall> READS =
+      EnumSet.of(
+          SystemCall.MMAP,
+          EnumSet.range(SystemCall.READ, SystemCall.PREADV).toArray(SystemCall[]::new));
   private static final Set<SystemCall> EXAMINES = EnumSet.range(SystemCall.STAT, SystemCall.STATX);
 
   /** A recovery reads a stale lock, and fails if it can't. */
