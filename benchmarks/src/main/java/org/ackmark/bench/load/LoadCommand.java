@@ -44,8 +44,7 @@ import picocli.CommandLine.Option;
     exitCodeList = {
       "0:measured; with --slo, a rate meets the objective",
       "1:no rate meets the objective",
-      "3:inconclusive: too few samples, dropped syncs, a busy or shared machine, or an unclear"
-          + " effect of --background",
+      "3:inconclusive: too few samples, dropped syncs, or too much noise",
       "4:the environment checks failed (see ackmark doctor)",
       "5:a measurement or the command failed, or a given --rate was missed",
       "6:a log acknowledged commits without the syncs that its guarantee needs",

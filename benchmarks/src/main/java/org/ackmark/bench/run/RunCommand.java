@@ -42,10 +42,10 @@ import picocli.CommandLine.Spec;
     exitCodeList = {
       "0:measured; of several builds, none has regressed",
       "1:a compared build has regressed",
-      "3:inconclusive: too few results are reliable, or a comparison has no verdict",
+      "3:inconclusive: no result is reliable, or a comparison is undecided",
       "4:the environment checks failed (see ackmark doctor)",
       "5:a benchmark or the command failed",
-      "6:a log lost more data, or synced less, than its guarantee allows, or lowered it",
+      "6:a log broke or lowered its guarantee, or synced too little for it",
       "130:interrupted; the results so far are saved"
     },
     footer = {

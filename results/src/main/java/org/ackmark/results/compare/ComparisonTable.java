@@ -195,7 +195,7 @@ public final class ComparisonTable {
 
   private String conclusion() {
     if (comparison.noVerdict() != null) {
-      String word = comparison.design() == Design.ENVIRONMENTS ? "No verdict" : Terms.INCONCLUSIVE;
+      String word = comparison.design() == Design.ENVIRONMENTS ? "Note" : Terms.INCONCLUSIVE;
       return word + ": " + comparison.noVerdict();
     }
     return switch (comparison.verdict()) {

@@ -128,7 +128,7 @@ class ChoicesTest {
           && rows.getLast().perSecond() > rows.getFirst().perSecond()) {
         noisy++;
         assertEquals("consider", answers.all().getLast().verb(), "seed=" + seed);
-        assertTrue(answers.notes().stream().anyMatch(it -> it.startsWith("Inconclusive")));
+        assertTrue(answers.notes().stream().anyMatch(it -> it.startsWith("Not confirmed")));
       }
     }
     assertTrue(noisy > 20, "noisy=" + noisy);
