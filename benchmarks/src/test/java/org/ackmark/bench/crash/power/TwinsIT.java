@@ -233,13 +233,17 @@ class TwinsIT extends SharedHarness {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "state, grep -q . %s, true",
-    "state, test -s %s, true",
-    "state, read -r _ <>%s, true",
-    "log, cat %1$s >&2; echo checked >>%1$s, false",
-    "app.pid, read -r _ <%s, false"
-  })
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          state   | grep -q . %s | true
+          state   | test -s %s | true
+          state   | read -r _ <>%s | true
+          state   | python3 -c "import mmap; mmap.mmap(3, 0)" 3<>%s | true
+          log     | cat %1$s >&2; echo checked >>%1$s | false
+          app.pid | read -r _ <%s | false
+          """)
   void shouldNotJudgeAProgramWhoseCheckNeedsDataElsewhere(String name, String use, boolean needed)
       throws Exception {
     Path file = Files.writeString(outside.resolve(name), "old\n");
