@@ -257,7 +257,8 @@ class QuorumCommandIT {
               "--dir",
               data);
       assertEquals(0, check.code(), check.err() + check.out());
-      assertTrue(check.out().startsWith("ratis-3-2-2-synced-forced: 2,000 op"), check.out());
+      assertTrue(
+          check.out().startsWith("ratis-3-2-2-synced-forced-loopback: 2,000 op"), check.out());
       assertTrue(check.out().contains("linearizable: 2,000 operations"), check.out());
     }
   }
