@@ -151,9 +151,10 @@ final class ExecOptions {
   /** Returns the options that decide when the doctor refuses to time commits. */
   DoctorStrictness doctor() {
     if (!cost) {
-      typed().refuse("needs --cost", "--strict", "--allow-busy", "--blocks", "--against");
+      typed().refuse("needs --cost", "--strict", "--blocks", "--against");
+      typed().ignore("only --cost refuses a busy machine", "--allow-busy");
     }
-    return doctor;
+    return cost ? doctor : new DoctorStrictness();
   }
 
   private TypedOptions typed() {
