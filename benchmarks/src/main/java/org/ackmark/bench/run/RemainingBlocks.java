@@ -46,7 +46,10 @@ record RemainingBlocks(List<Observation> past, List<List<PlannedObservation>> bl
               .of(plan.get(number % plan.size()), PlannedObservation::resultPoint, earlier)
               .size();
       boolean whole = sequential || block.getValue().size() >= due;
-      if (!whole || !probed.contains(number + 1)) {
+      // The first probe of a resumed run may have the number of the one that a stopped block lacks.
+      boolean marked =
+          block.getValue().stream().anyMatch(o -> o.disturbedBy() == Observation.DisturbedBy.STOP);
+      if (!whole || marked || !probed.contains(number + 1)) {
         stopped.add(number);
       } else if (number >= plan.size()) {
         repeated++;

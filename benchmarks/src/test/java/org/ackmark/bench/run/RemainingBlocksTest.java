@@ -45,6 +45,12 @@ class RemainingBlocksTest {
   }
 
   @Test
+  void shouldNotForgetAStoppedBlockIfTheResumedRunIsStoppedToo() {
+    RemainingBlocks first = rest(observed(PLANNED.subList(0, 4)), Set.of(0, 1));
+    assertEquals(List.of(2, 3, 4), numbers(rest(first.past(), Set.of(0, 1, 2))));
+  }
+
+  @Test
   void shouldNotRepeatABlockTwice() {
     List<Observation> observed = new ArrayList<>(observed(PLANNED.subList(0, 7)));
     RemainingBlocks first = rest(observed, Set.of(0, 1, 2, 3));
