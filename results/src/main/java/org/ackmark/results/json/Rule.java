@@ -21,11 +21,15 @@ record Rule(Pattern pattern, String replacement, int length) {
 
   private static final int SHORTEST_NAME = 2;
 
-  private static final String SECRET =
-      "[\\w.-]*(?:password|passwd|passphrase|secret|token|(?:api|access|private)[-_.]?key|credential)"
-          + "[\\w.-]*";
-
-  private static final Pattern SECRET_NAME = Pattern.compile("(?i)" + SECRET);
+  /** A count or a switch, as in {@code tokens=100}, is no secret unless it is a password. */
+  private static final Pattern NAMED_SECRET =
+      Pattern.compile(
+          """
+          (?<![\\w.-]) (?! (?![\\w.-]*pass) [\\w.-]+ \\s*[=:]\\s* (?:\\d{1,7}|true|false) (?![^\\s,]))
+          ([\\w.-]* (?:pass(?:word|wd|phrase)|secret|token|(?:api|access|private)[-_.]?key|credential)
+          [\\w.-]* \\s*[=:]\\s*) (?:"[^"]*"|\\S+)
+          """,
+          Pattern.COMMENTS | Pattern.CASE_INSENSITIVE);
 
   /**
    * For the text that no list can vouch for: what a tested program says about itself, which it may
@@ -33,7 +37,7 @@ record Rule(Pattern pattern, String replacement, int length) {
    */
   static final List<Rule> CREDENTIALS =
       List.of(
-          of("(?i)(?<![\\w.-])(" + SECRET + "\\s*[=:]\\s*)(\"[^\"]*\"|\\S+)", "$1<secret>"),
+          new Rule(NAMED_SECRET, "$1<secret>", 0),
           of("://[^/\\s:@]+:[^/\\s@]+@", "://<secret>@"),
           of("\\b(?:(?:AKIA|ASIA)[0-9A-Z]{16}|gh[pousr]_[A-Za-z0-9]{20,})\\b", "<secret>"),
           of("\\beyJ[\\w-]{8,}\\.[\\w-]+\\.[\\w-]*", "<secret>"));
@@ -63,9 +67,8 @@ record Rule(Pattern pattern, String replacement, int length) {
     return new Rule(Pattern.compile(regex), replacement, 0);
   }
 
-  /** A count or a switch, such as {@code tokens=100}, is no secret whatever its name suggests. */
   static boolean isSecret(String field, String value) {
-    return SECRET_NAME.matcher(field).matches() && !value.matches("\\d{1,7}|true|false");
+    return NAMED_SECRET.matcher(field + "=" + value).lookingAt();
   }
 
   static String apply(List<Rule> rules, String text) {

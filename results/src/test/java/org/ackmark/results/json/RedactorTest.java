@@ -140,13 +140,13 @@ class RedactorTest {
     JsonNode said =
         tree(
             """
-            {"found":"no postgres://app:hunter2@db, password=hunter2","knobs":{"dbPassword":"hunter2","sync":"on"}}
+            {"found":"no postgres://app:hunter2@db, password=1234","knobs":{"dbPassword":"hunter2","tokens":"8"}}
             """);
 
     assertEquals(
         tree(
             """
-            {"found":"no postgres://<secret>@db, password=<secret>","knobs":{"dbPassword":"<secret>","sync":"on"}}
+            {"found":"no postgres://<secret>@db, password=<secret>","knobs":{"dbPassword":"<secret>","tokens":"8"}}
             """),
         REDACTOR.redact(said));
   }
