@@ -230,6 +230,7 @@ class RealNightsTest {
               ? 1
               : byState.containsKey(Standing.State.SUSPECT)
                       || byState.containsKey(Standing.State.RECOVERING)
+                      || byState.containsKey(Standing.State.UNCERTAIN)
                   ? 3
                   : 0);
       if (red == 3 && night < acceptsUntil) {
