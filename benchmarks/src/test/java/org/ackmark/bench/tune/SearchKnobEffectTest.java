@@ -60,6 +60,14 @@ class SearchKnobEffectTest {
   private static final int GROUP_BYTES = WRITERS * 512;
 
   /**
+   * Rarely, a group that counts as full is written without its last record. The last commit of the
+   * load then waits for the whole delay, and has a group of its own.
+   */
+  private static final int GROUPS = ROUNDS + 1;
+
+  private static final long DELAY = 10_000 * MS;
+
+  /**
    * @param stuck the operations on segments that do not return until the count is taken
    * @param leaderOnly whether followers are exempt
    */
@@ -91,9 +99,9 @@ class SearchKnobEffectTest {
   private static List<Effect> effects() {
     List<Effect> all = new ArrayList<>();
     for (Variant variant : List.of(Variant.GROUP, Variant.MMAP_GROUP, Variant.GROUP_DIRECT)) {
-      WalOptions options = small(variant).withGroup(GROUP_BYTES, HOUR, 0);
-      all.add(new Effect(SearchKnob.DELAY, options, HOUR, 0, ROUNDS, Copy::syncs));
-      all.add(new Effect(SearchKnob.SIBLINGS, options, 0, WRITERS + 1, ROUNDS, Copy::syncs));
+      WalOptions options = small(variant).withGroup(GROUP_BYTES, DELAY, 0);
+      all.add(new Effect(SearchKnob.DELAY, options, DELAY, 0, GROUPS, Copy::syncs));
+      all.add(new Effect(SearchKnob.SIBLINGS, options, 0, WRITERS + 1, GROUPS, Copy::syncs));
     }
     // A follower's network thread writes what has arrived as one group, and waits for it.
     all.add(
