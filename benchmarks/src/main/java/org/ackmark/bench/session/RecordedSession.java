@@ -102,7 +102,7 @@ public final class RecordedSession {
    */
   public static Diagnosis examine(SessionOptions options, Experiment experiment)
       throws IOException {
-    Checkout.requireRoomForResults(options.out());
+    requireRoomForResults(options);
     if (options.secondDirectory().isPresent()) {
       WorkDirectory.checkSecond(
           options.directory(), options.secondDirectory().get(), experiment.neededSecondBytes());
@@ -115,8 +115,16 @@ public final class RecordedSession {
         options.directory(), experiment.neededBytes(), options.strict(), options.allowBusy());
   }
 
+  /** A resumed run writes where it began, so the default directory may be read-only. */
+  private static void requireRoomForResults(SessionOptions options) {
+    options
+        .resume()
+        .ifPresentOrElse(
+            RunDirectory::requireWritable, () -> Checkout.requireRoomForResults(options.out()));
+  }
+
   private Optional<Recorded> run() throws IOException, InterruptedException {
-    Checkout.requireRoomForResults(options.out());
+    requireRoomForResults(options);
     if (options.resume().isPresent()) { // before the doctor's trials could disturb a live run
       lock(RunDirectory.open(options.resume().get()));
     }
