@@ -20,10 +20,11 @@ jobs:
         with:
           fetch-depth: 0 # released commits are built too
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
+      - run: .ci/maven "$RUNNER_TEMP/maven" >>"$GITHUB_PATH"
       - name: Provide a disk with write barriers # the image mounts its root with nobarrier
         run: sudo mount -o remount,barrier /
       - name: Run the checks # as root, which installs tools and cuts the power of loop devices
@@ -42,10 +43,11 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
+      - run: .ci/maven "$RUNNER_TEMP/maven" >>"$GITHUB_PATH"
       - run: .ci/release "$RUNNER_TEMP/release"
       - name: Publish
         env:

@@ -14,10 +14,11 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
+      - run: .ci/maven "$RUNNER_TEMP/maven" >>"$GITHUB_PATH"
       - run: |
           sudo mount -o remount,barrier /
           sudo git config --system --add safe.directory "$PWD"

@@ -98,7 +98,7 @@ class Team:
         runner = {"HOME": str(home), "XDG_STATE_HOME": "", "DATA": str(home / "data"), "GITHUB_SHA": head,
                   "GITHUB_EVENT_NAME": event, "GITHUB_REF_NAME": context["github.ref_name"],
                   "GITHUB_ACTION_PATH": str(home / "action" / ACTION), "GITHUB_OUTPUT": str(home / "output"),
-                  "GITHUB_STEP_SUMMARY": str(home / "summary.md")}
+                  "GITHUB_STEP_SUMMARY": str(home / "summary.md"), "RUNNER_TEMP": str(home / "temp")}
         steps = yaml.safe_load((ROOT / ACTION / "action.yml").read_text())["runs"]["steps"]
         code = next((it for it in (self.step(step, context, runner) for step in steps) if it), 0)
         self.summary = (home / "summary.md").read_text() if (home / "summary.md").exists() else "no summary"

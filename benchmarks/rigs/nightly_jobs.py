@@ -9,7 +9,6 @@ The rig prints how the branch grows. With --together, two jobs push at once inst
 import argparse
 import os
 import pathlib
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -39,7 +38,7 @@ class Team:
         own = {"HOME": str(home), "XDG_STATE_HOME": "", "GITHUB_STEP_SUMMARY": str(home / "summary.md"),
                "DATA": str(home / "data")}
         with (home / "log").open("wb") as log:
-            return subprocess.Popen(["./ackmark-ci", command], cwd=home / "clone", stdout=log, stderr=log,
+            return subprocess.Popen([self.scratch / "ackmark-ci", command], cwd=home / "clone", stdout=log, stderr=log,
                                     env=os.environ | self.settings | own), home
 
     def end(self, title: str, expected: set[int], job: tuple[subprocess.Popen[bytes], pathlib.Path]) -> None:
@@ -47,8 +46,6 @@ class Team:
         summary, page = home / "summary.md", home / "clone/ackmark-out/history.html"
         said = summary.read_text().splitlines()[0] if summary.exists() else "no summary"
         heading = page.read_text().split('<h1 id="results">')[1].split("<")[0] if page.exists() else "no page"
-        for large in (".cache", "data"):
-            shutil.rmtree(home / large, ignore_errors=True)
         print(f"{time.strftime('%T')} {title}: exit code {code}; {said}; {heading}", flush=True)
         if code not in expected:
             print((home / "log").read_text(), f"WRONG: expected one of {expected}", flush=True)
@@ -118,11 +115,9 @@ def main() -> int:
     options = parser.parse_args()
     with tempfile.TemporaryDirectory(dir=options.parent) as name:
         scratch = pathlib.Path(name)
-        subprocess.run(["tar", "-xzf", options.archive, "-C", scratch, "--strip-components=1", "--wildcards",
-                        "*/my-log"], check=True)
+        subprocess.run(["tar", "-xzf", options.archive, "-C", scratch, "--strip-components=1"], check=True)
         source = scratch / "my-log"
-        settings = {"ACKMARK_URL": options.archive.resolve().as_uri(), "BASELINE_BRANCH": BRANCH,
-                    "GITHUB_REF_NAME": "main"}
+        settings = {"BASELINE_BRANCH": BRANCH, "GITHUB_REF_NAME": "main"}
         team = Team(scratch, settings | ({"RUN_OPTIONS": SHORT, "STATES": "30"} if options.short else {}))
         git(scratch, "init", "-q", "--bare", "-b", "main", str(team.origin))
         git(source, "init", "-qb", "main")

@@ -61,7 +61,7 @@ def git(repository: pathlib.Path, *words: str) -> None:
 
 def job(repository: pathlib.Path, title: str, expected: int, *words: str) -> bool:
     start = time.monotonic()
-    code = subprocess.run(["./ackmark-ci", *words], cwd=repository, check=False).returncode
+    code = subprocess.run([os.environ["ACKMARK_HOME"] + "/ackmark-ci", *words], cwd=repository, check=False).returncode
     summary = repository / "ackmark-out" / "summary.md"
     print(summary.read_text() if summary.exists() else "", end="")
     print(f"=== {title}: exit code {code}, expected {expected}, {time.monotonic() - start:.0f} s\n", flush=True)

@@ -1,5 +1,5 @@
 # For changes to Ackmark: fails a pull request that makes one of its logs slower on your own disk. For your own disk, setting
-# or log there is ackmark-watch.yml. Needs a self-hosted runner with Linux, a JDK 25 and Maven 3.10,
+# or log there is ackmark-watch.yml. Needs a self-hosted runner with Linux, a JDK 25 and any Maven,
 # which runs nothing else meanwhile; set TARGET_DIR to a folder on the disk that counts.
 #
 # NOT FOR A PUBLIC REPOSITORY: whoever opens a pull request from a fork runs their own code on your runner, and what it leaves
@@ -22,6 +22,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 2 # what is checked out is the merge, and its first parent the base as it was then
+      - run: .ci/maven "$RUNNER_TEMP/maven" >>"$GITHUB_PATH"
       - name: Measure both builds side by side # the lock waits for the jobs of other repositories
         run: |
           mkdir -p "$TARGET_DIR"

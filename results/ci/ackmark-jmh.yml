@@ -14,10 +14,10 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 21}
       - uses: OWNER/REPOSITORY/.github/actions/track@COMMIT
         with:
           build: mvn -B -q package -DskipTests
-          jmh: java -jar target/benchmarks.jar -f 1 -foe true -rf json -rff "$JMH_JSON"
+          jmh: java -jar target/benchmarks.jar -f 1 -foe true -rf json -rff "$JMH_JSON" "$JMH_PATTERN"
           init: ${{ inputs.init }}

@@ -43,18 +43,12 @@ jobs:
       - name: Verdict
         working-directory: ${{ runner.temp }}
         run: |
-          # Temporary directories get swept, so the runs that are still in one are copied.
           baselines=${XDG_STATE_HOME:-$HOME/.local/state}/ackmark/$GITHUB_REPOSITORY/watch
-          former=/var/tmp/ackmark-baselines
           if [ ! -d "$baselines" ] && [ "$INIT" != true ]; then
             echo "::error::There is no baseline in $baselines. Restore it, or start this workflow by hand with init."
             exit 2
           fi
-          if [ ! -d "$baselines" ] && [ "$GITHUB_REF_NAME" = "$MAIN_BRANCH" ]; then
-            mkdir -p "$baselines.part"
-            [ ! -w "$former" ] || cp -Rp "$former/." "$baselines.part"
-            mv "$baselines.part" "$baselines"
-          fi
+          [ "$GITHUB_REF_NAME" != "$MAIN_BRANCH" ] || mkdir -p "$baselines"
           code=0
           ackmark/ackmark gate --baseline "$baselines" out --junit out/junit.xml --history out/history.html || code=$?
           case $code in 0 | 1 | 3 | 5) ;; *) exit "$code" ;; esac

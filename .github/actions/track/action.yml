@@ -1,11 +1,11 @@
-# See benchmarks/docs/ci.md. The runner needs Linux, Maven 3.10 and a JDK 25.
+# See benchmarks/docs/ci.md. The runner needs Linux, a JDK 25 and any Maven, as GitHub's Ubuntu images have them.
 name: Track performance with Ackmark
 description: Fails a pull request or a nightly run if JMH benchmarks or a log have become slower.
 inputs:
   build:
     description: The command that builds your project. It runs in each of the two commits.
   jmh:
-    description: A command that runs JMH benchmarks and writes their JSON to the file $JMH_JSON. Omit it for a log.
+    description: A command that runs JMH benchmarks and writes their JSON to the file $JMH_JSON. It may take $JMH_PATTERN. Omit it for a log.
   name:
     description: The name of the log, or of the suite if you have several.
   log-path:
@@ -24,17 +24,23 @@ runs:
         hash=$(find pom.xml ./*/pom.xml ./*/src/main -type f -exec sha256sum {} + | LC_ALL=C sort | sha256sum)
         printf 'home=%s\nkey=ackmark-%s\n' "$PWD" "${hash:0:32}" >>"$GITHUB_OUTPUT"
     - id: cache
-      uses: actions/cache/restore@v5
+      uses: actions/cache/restore@v6
       with:
         path: ${{ steps.sources.outputs.home }}/benchmarks/target/launcher
         key: ${{ steps.sources.outputs.key }}
-    - shell: bash
+    - if: steps.cache.outputs.cache-hit != 'true'
+      shell: bash
       working-directory: ${{ steps.sources.outputs.home }}
       run: |
-        touch --no-create benchmarks/target/launcher/built # a cached build is older than this checkout
-        ./ackmark --version
+        maven=$(.ci/maven "$RUNNER_TEMP/ackmark-maven")
+        PATH=$maven:$PATH ./ackmark --version # only here, so that the project's build keeps its own Maven
+    - if: steps.cache.outputs.cache-hit == 'true'
+      shell: bash
+      working-directory: ${{ steps.sources.outputs.home }}
+      run: |
+        touch benchmarks/target/launcher/built # a cached build is older than this checkout
     - if: steps.cache.outputs.cache-hit != 'true'
-      uses: actions/cache/save@v5 # now, because a job that fails would save nothing
+      uses: actions/cache/save@v6 # now, because a job that fails would save nothing
       with:
         path: ${{ steps.sources.outputs.home }}/benchmarks/target/launcher
         key: ${{ steps.sources.outputs.key }}
@@ -67,10 +73,8 @@ runs:
       uses: actions/upload-artifact@v7
       with:
         name: ackmark-${{ inputs.name || 'results' }}
-        # Saved crash states hold the log's files, and JMH's own files hold all arguments of the JVM.
+        # Saved crash states hold the log's files.
         path: |
           ${{ env.OUT || 'ackmark-out' }}
           !${{ env.OUT || 'ackmark-out' }}/crash/failed
-          !${{ env.OUT || 'ackmark-out' }}/run/base
-          !${{ env.OUT || 'ackmark-out' }}/run/candidate
         if-no-files-found: ignore

@@ -18,8 +18,6 @@ ackmark-merge-request:
   extends: .ackmark
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
-  variables:
-    GIT_DEPTH: "0"
   script:
     - $ACKMARK_HOME/ackmark-ci pull-request "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"
 

@@ -75,15 +75,5 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
-    <!-- Jobs of 1.3.0 find the script here. -->
-    <fileSet>
-      <directory>${maven.multiModuleProjectDirectory}</directory>
-      <outputDirectory>my-log</outputDirectory>
-      <includes>
-        <include>ackmark-ci</include>
-      </includes>
-      <fileMode>0755</fileMode>
-      <directoryMode>0755</directoryMode>
-    </fileSet>
   </fileSets>
 </component>

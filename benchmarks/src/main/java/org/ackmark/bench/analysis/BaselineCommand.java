@@ -114,7 +114,9 @@ final class BaselineCommand extends CommandGroup {
                 + folder
                 + " unless you promote them too");
       }
-      BaselineOptions.gate(store, name, "").caveat(stored).ifPresent(terminal::note);
+      new BaselineGate(store, name, "", System.getenv(Gate.ACCEPT_VARIABLE))
+          .caveat(stored)
+          .ifPresent(terminal::note);
       return store;
     }
 

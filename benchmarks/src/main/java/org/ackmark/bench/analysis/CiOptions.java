@@ -20,9 +20,6 @@ import picocli.CommandLine.Option;
  * it also writes annotations and a step summary.
  */
 final class CiOptions {
-  /** GitHub allows 65,536 characters in a comment. */
-  private static final int MAX_COMMENT_BYTES = 60_000;
-
   @Option(names = "--junit", description = "Also write the result to this file, as JUnit XML.")
   private Path junit;
 
@@ -46,7 +43,7 @@ final class CiOptions {
       summarize(result, Path.of(summary), terminal);
     }
     if (markdown != null) {
-      String text = StepSummary.render(result, MAX_COMMENT_BYTES);
+      String text = StepSummary.render(result, StepSummary.MAX_COMMENT_BYTES);
       DurableFile.replace(markdown, text);
     }
     if (junit != null) {

@@ -28,7 +28,7 @@ import org.ackmark.results.text.Shell;
  * @param calibration the calibration to use; null to use the calibration of the run's machine, or
  *     the default margin if there is none
  */
-record Comparisons(String margin, Path calibration) {
+public record Comparisons(String margin, Path calibration) {
 
   /** Compares one arm with the base, or each candidate if null; UsageException if there is none. */
   List<Comparison> arms(StoredRun run, String arm) {

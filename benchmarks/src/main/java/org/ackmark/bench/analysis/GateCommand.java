@@ -1,13 +1,12 @@
 package org.ackmark.bench.analysis;
 
 import java.nio.file.Path;
-import java.util.List;
-import org.ackmark.bench.analysis.BaselineOptions.Speed;
 import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.CrashesOption;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.ResultsException;
+import org.ackmark.results.baseline.BaselineGate;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.compare.JmhRounds;
 import org.ackmark.results.compare.Outcome;
@@ -44,7 +43,37 @@ import picocli.CommandLine.Parameters;
     })
 final class GateCommand extends AckmarkCommand {
   @Mixin private ComparisonOptions options;
-  @Mixin private BaselineOptions stored;
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "DIR",
+      description =
+          "Judge the run by the baselines or plain runs in this directory (see ackmark baseline),"
+              + " or by this file of JMH; without this option, the builds measured within the run"
+              + " are compared.")
+  private Path baselines;
+
+  @Option(
+      names = "--name",
+      defaultValue = BaselineGate.MAIN,
+      description =
+          "Name of the baseline for the run's machine and profile (default: ${DEFAULT-VALUE}).")
+  private String name;
+
+  @Option(
+      names = "--nights",
+      paramLabel = "DIR",
+      description =
+          "The dated comparisons (--out) of earlier runs with two builds. A regression against the"
+              + " same base commit stays open until a run rules it out.")
+  private Path nights;
+
+  @Option(
+      names = "--history",
+      paramLabel = "FILE",
+      description = "Also write the history up to this run, with the verdict, as an HTML page.")
+  private Path page;
+
   @Mixin private CrashesOption crashes;
   @Mixin private CiOptions surfaces;
 
@@ -62,56 +91,25 @@ final class GateCommand extends AckmarkCommand {
 
   @Override
   protected ExitCode run() {
-    Speed speed;
-    GateResult result;
+    Judgement found;
     try {
-      if (JmhRounds.areIn(run) && !stored.given()) {
-        speed = speed(JmhRounds.read(run));
-        result = speed.result();
-      } else {
-        StoredRun candidate = StoredRun.read(run);
-        speed = speed(candidate);
-        result =
-            new CandidateBuild(candidate, speed.result()).judge(speed.lowered(), crashes.results());
-      }
+      Gate gate = new Gate(options.comparisons(), options.arm, baselines, name, nights, null);
+      found = gate.judge(run, crashes.results());
     } catch (ResultsException | UsageException e) {
       // otherwise CI would report the previous build's result for this build
       GateResult failed = GateResult.failed("gate", null, e.getMessage());
       surfaces.show(failed, System.getenv(), terminal);
-      stored.draw(Speed.withoutSeries(failed), failed, terminal);
+      draw(Judgement.of(failed));
       throw e;
     }
-    show(result);
-    stored.draw(speed, result, terminal);
-    return advisory ? ExitCode.OK : ComparisonOptions.exitCode(result.outcome());
+    show(found.result());
+    draw(found);
+    return advisory ? ExitCode.OK : found.exitCode();
   }
 
-  private Speed speed(JmhRounds rounds) {
-    if (!crashes.results().isEmpty()) {
-      throw new UsageException(CandidateBuild.JMH_NAMES_NO_CODE);
-    }
-    StoredRun last = rounds.candidate().getLast();
-    return stored.judge(last, List.of(rounds.compared(options.comparisons().margins(last))));
-  }
-
-  private Speed speed(StoredRun candidate) {
-    if (!stored.given()) {
-      requireArms(candidate);
-      return stored.judge(candidate, options.comparisons().arms(candidate, options.arm));
-    }
-    return stored.judge(candidate, options.comparisons());
-  }
-
-  private static void requireArms(StoredRun candidate) {
-    if (candidate.fromJmh()) {
-      throw new UsageException(
-          "a file of JMH holds only one build; specify the base's file or a directory of baselines"
-              + " with --baseline");
-    }
-    if (candidate.run().arms() == null || candidate.run().arms().isEmpty()) {
-      throw new UsageException(
-          "run %s measured only one build; compare it with stored runs using --baseline DIR, or measure two builds with run --against"
-              .formatted(candidate.run().id()));
+  private void draw(Judgement found) {
+    if (page != null) {
+      found.draw(page, terminal);
     }
   }
 

@@ -15,6 +15,7 @@ import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.crash.CrashCommand;
 import org.ackmark.bench.dump.DumpCommand;
 import org.ackmark.bench.floor.ProbeCommand;
+import org.ackmark.bench.job.CiJob;
 import org.ackmark.bench.load.LoadCommand;
 import org.ackmark.bench.machine.StandardOutput;
 import org.ackmark.bench.packing.PackageCommand;
@@ -122,6 +123,10 @@ public final class Ackmark extends CommandGroup implements RunCommand.LossList {
 
   private static int runCommand(Terminal terminal, OutputStream standard) {
     try {
+      List<String> words = terminal.words();
+      if (words.indexOf(CiJob.ARGUMENT) == 0) {
+        return CiJob.run(terminal, words.subList(1, words.size()));
+      }
       return new CommandLines(Ackmark.class, terminal)
           .create()
           .setExecutionStrategy(parsed -> {
@@ -130,7 +135,7 @@ public final class Ackmark extends CommandGroup implements RunCommand.LossList {
             }
             return new BriefHelp().execute(parsed);
           })
-          .execute(terminal.words().toArray(String[]::new));
+          .execute(words.toArray(String[]::new));
     } catch (Error e) {
       terminal.error("the JVM failed: " + Reason.of(e));
       return ExitCode.FAILED.code();

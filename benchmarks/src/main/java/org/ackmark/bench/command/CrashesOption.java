@@ -35,13 +35,21 @@ public final class CrashesOption {
             "--crashes %s holds no %s; specify the --out of ackmark crash"
                 .formatted(directory, CrashResult.FILE));
       }
-      for (CrashResult result : CrashResult.read(RunDirectory.open(directory))) {
-        results.add(
-            result.withFailures(
-                result.failures().stream().map(it -> replayedIn(directory, it)).toList()));
-      }
+      results.addAll(resultsIn(directory));
     }
     return results;
+  }
+
+  /** Reads the results in the {@code --out} of a crash test; empty if it has none. */
+  public static List<CrashResult> resultsIn(Path directory) {
+    if (!Files.exists(directory.resolve(CrashResult.FILE))) {
+      return List.of();
+    }
+    return CrashResult.read(RunDirectory.open(directory)).stream()
+        .map(result ->
+            result.withFailures(
+                result.failures().stream().map(it -> replayedIn(directory, it)).toList()))
+        .toList();
   }
 
   /**

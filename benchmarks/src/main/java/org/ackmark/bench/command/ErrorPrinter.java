@@ -1,14 +1,10 @@
 package org.ackmark.bench.command;
 
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.results.Reason;
-import org.ackmark.results.ResultsException;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -61,23 +57,14 @@ record ErrorPrinter(Terminal terminal)
     }
     if (isVerbose(parsed)) {
       e.printStackTrace(terminal.err());
-    } else if (code(e) == ExitCode.FAILED) {
+    } else if (ExitCode.of(e) == ExitCode.FAILED) {
       terminal.err().println("(--verbose shows the stack trace)");
     }
-    return code(e).code();
+    return ExitCode.of(e).code();
   }
 
   private static boolean isVerbose(ParseResult parsed) {
     return parsed.hasMatchedOption("--verbose")
         || (parsed.hasSubcommand() && isVerbose(parsed.subcommand()));
-  }
-
-  private static ExitCode code(Exception e) {
-    return switch (e) {
-      case UsageException _, DirectoryException _, ResultsException _ -> ExitCode.USAGE;
-      case NoSuchFileException _, AccessDeniedException _ -> ExitCode.USAGE;
-      case InterruptedException _ -> ExitCode.INTERRUPTED;
-      default -> ExitCode.FAILED;
-    };
   }
 }

@@ -1,6 +1,11 @@
 package org.ackmark.bench.command;
 
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.ResultsException;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.verdict.Verdict;
 
@@ -36,6 +41,16 @@ public enum ExitCode {
       case Verdict.Passed _ -> OK;
       case Verdict.Failed _ -> failed;
       case Verdict.NotJudged _ -> INCONCLUSIVE;
+    };
+  }
+
+  /** Returns the code of a command that ends with an exception. */
+  public static ExitCode of(Exception e) {
+    return switch (e) {
+      case UsageException _, DirectoryException _, ResultsException _ -> ExitCode.USAGE;
+      case NoSuchFileException _, AccessDeniedException _ -> ExitCode.USAGE;
+      case InterruptedException _ -> ExitCode.INTERRUPTED;
+      default -> ExitCode.FAILED;
     };
   }
 

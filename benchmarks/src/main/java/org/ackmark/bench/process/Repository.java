@@ -2,6 +2,7 @@ package org.ackmark.bench.process;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.UserPrincipal;
@@ -17,7 +18,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.Run;
 
 /**
- * The Git repository of a user's log. Nothing here changes its working tree, index or references.
+ * The Git repository of a user's project. No method changes its working tree, index or references.
  * The methods block while git runs. Immutable.
  *
  * @param top the real path of its working tree
@@ -28,7 +29,7 @@ public record Repository(Path top) {
       List.of("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_COMMON_DIR");
 
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
-  private static final String SUBMODULE = "160000 commit ";
+  private static final String SUBMODULE = "160000 ";
 
   /** Returns the repository whose working tree holds a file or directory. */
   public static Optional<Repository> holding(Path place) {
@@ -95,10 +96,23 @@ public record Repository(Path top) {
     return find(ref).orElseThrow(() -> new UsageException(unknown(ref)));
   }
 
-  private Optional<String> find(String ref) {
+  /** Returns the commit of a reference; empty if there is none. */
+  public Optional<String> find(String ref) {
     return ref.startsWith("-")
         ? Optional.empty()
         : ask("rev-parse", "--verify", "--quiet", ref + "^{commit}");
+  }
+
+  public boolean isShallow() {
+    return ask("rev-parse", "--is-shallow-repository").equals(Optional.of("true"));
+  }
+
+  /**
+   * Returns whether a commit is in the history of the checkout or of a reference, and so complete.
+   */
+  public boolean reaches(String commit) {
+    return find(commit).isPresent()
+        && ask("rev-list", "-1", commit, "--not", "--all").equals(Optional.of(""));
   }
 
   private String unknown(String ref) {
@@ -132,11 +146,8 @@ public record Repository(Path top) {
   public void unpack(String commit, Path folder, Consumer<String> notes) throws IOException {
     try {
       checkOut(commit, Files.createDirectories(folder).toRealPath());
-      for (String entry : run("ls-tree", "-r", "-d", "-z", commit).split("\0", -1)) {
-        if (entry.startsWith(SUBMODULE)) {
-          String[] parts = entry.substring(SUBMODULE.length()).split("\t", 2);
-          unpackSubmodule(parts[0], parts[1], folder, notes);
-        }
+      for (Submodule module : submodules(commit)) {
+        unpackSubmodule(module, folder, notes);
       }
     } catch (ToolException e) {
       throw new UsageException(
@@ -169,23 +180,64 @@ public record Repository(Path top) {
     copy.tool(List.of("update-ref", "--no-deref", "HEAD", commit)).runAsIo();
   }
 
-  private void unpackSubmodule(String commit, String path, Path folder, Consumer<String> notes)
+  private static void unpackSubmodule(Submodule module, Path folder, Consumer<String> notes)
       throws IOException {
-    Repository module = new Repository(top.resolve(path));
-    if (!Files.exists(module.top.resolve(".git"))) {
+    if (!module.isCheckedOut()) {
       notes.accept(
           "submodule %s stays empty; if the build needs it, run git submodule update --init"
-              .formatted(path));
-    } else if (module.find(commit).isEmpty()) {
+              .formatted(module.path));
+    } else if (module.repository.find(module.commit).isEmpty()) {
       throw new UsageException(
           "submodule %s lacks commit %.12s; run git -C %s fetch origin %s"
-              .formatted(path, commit, module.top, commit));
+              .formatted(module.path, module.commit, module.repository.top, module.commit));
     } else {
-      module.unpack(commit, folder.resolve(path), notes);
+      module.repository.unpack(module.commit, folder.resolve(module.path), notes);
     }
   }
 
-  private Optional<String> ask(String... words) {
+  /**
+   * Like {@link #unpack} for the working tree, with the uncommitted changes to the files that Git
+   * tracks. Any other file may be the product of an earlier build, and is left out.
+   */
+  public void copy(Path folder) throws IOException {
+    checkOut(commit("HEAD"), Files.createDirectories(folder).toRealPath());
+    List<String> changed = paths("diff-index", "-z", "--name-only", "--ignore-submodules", "HEAD");
+    for (String path : changed) {
+      DirectoryTrees.delete(folder.resolve(path));
+    }
+    for (String path : changed) {
+      Path file = top.resolve(path);
+      if (Files.isSymbolicLink(file) || Files.isRegularFile(file)) {
+        Files.createDirectories(folder.resolve(path).getParent());
+        Files.copy(file, folder.resolve(path), LinkOption.NOFOLLOW_LINKS);
+      }
+    }
+    for (String entry : paths("ls-files", "-z", "--stage")) {
+      Path module = top.resolve(entry.split("\t", 2)[1]);
+      if (entry.startsWith(SUBMODULE) && Files.exists(module.resolve(".git"))) {
+        new Repository(module).copy(folder.resolve(top.relativize(module)));
+      }
+    }
+  }
+
+  /** A submodule as a commit names it, and the place where the working tree would have it. */
+  public record Submodule(String path, String commit, Repository repository) {
+    public boolean isCheckedOut() {
+      return Files.exists(repository.top.resolve(".git"));
+    }
+  }
+
+  /** Returns the submodules of a commit, without the nested ones. */
+  public List<Submodule> submodules(String commit) throws IOException {
+    return paths("ls-tree", "-r", "-d", "-z", commit).stream()
+        .filter(entry -> entry.startsWith(SUBMODULE))
+        .map(entry -> entry.split("[ \t]", 4)) // mode, type, commit and path
+        .map(parts -> new Submodule(parts[3], parts[2], new Repository(top.resolve(parts[3]))))
+        .toList();
+  }
+
+  /** Returns the output of a command of git; empty if it fails. */
+  public Optional<String> ask(String... words) {
     try {
       return Optional.of(run(words));
     } catch (IOException e) {
@@ -193,16 +245,25 @@ public record Repository(Path top) {
     }
   }
 
-  private String run(String... words) throws IOException {
+  /** Returns the output of a command of git. */
+  public String run(String... words) throws IOException {
     return tool(List.of(words)).discardingErrors().runAsIo().strip();
   }
 
+  /** Returns the entries that a command of git prints with {@code -z}. */
+  public List<String> paths(String... words) throws IOException {
+    String output = tool(List.of(words)).discardingErrors().runAsIo();
+    return output.isEmpty() ? List.of() : List.of(output.split("\0"));
+  }
+
   /**
-   * Git refuses a repository of another user, whose configuration can start programs. The owner of
-   * this tree already supplies the code that Ackmark runs, so this one tree is trusted for this one
-   * command. That does not hold where anybody can create {@code .git}, as in {@code /tmp}.
+   * Returns git with these arguments.
+   *
+   * <p>Git refuses a repository of another user, whose configuration can start programs. The owner
+   * of this tree already supplies the code that Ackmark runs, so this one tree is trusted for this
+   * one command. That does not hold where anybody can create {@code .git}, as in {@code /tmp}.
    */
-  private Tool tool(List<String> words) throws IOException {
+  public Tool tool(List<String> words) throws IOException {
     List<String> command = new ArrayList<>(List.of("git", "-C", top.toString()));
     if (!Files.getPosixFilePermissions(top).contains(PosixFilePermission.OTHERS_WRITE)) {
       command.addAll(List.of("-c", "safe.directory=" + top));

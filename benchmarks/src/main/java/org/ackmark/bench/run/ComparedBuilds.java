@@ -132,7 +132,7 @@ record ComparedBuilds(String against, String command, ThirdPartyLogOptions logs)
       throw new UsageException(
           "%s has no directory %s; run ackmark in a directory that it has".formatted(name, here));
     }
-    trees.build(repository, name, command, tree.resolve(here));
+    trees.build(name, command, tree.resolve(here));
     List<Path> places = placesIn(tree, repository);
     for (int i = 0; i < places.size(); i++) {
       if (!Files.exists(places.get(i))) {
@@ -145,7 +145,7 @@ record ComparedBuilds(String against, String command, ThirdPartyLogOptions logs)
     List<Plugin> plugins = candidatePlugins();
     List<Path> oldPlaces = List.of();
     if (Files.isDirectory(oldTree.resolve(here))) { // else the log is younger than the base
-      trees.build(repository, old.title(), command, oldTree.resolve(here));
+      trees.build(old.title(), command, oldTree.resolve(here));
       oldPlaces =
           placesIn(oldTree, repository).stream()
               .map(BuildTrees::inAnyVersion)

@@ -108,10 +108,9 @@ class RepositoryIT {
   @Test
   void shouldShowOnlyTheLastLinesOfAFailedBuild() throws Exception {
     try (BuildTrees trees = new BuildTrees(err)) {
-      trees.build(repository, "one", "test -d \"$ACKMARK_LIB\" -a -f log", team.top());
+      trees.build("one", "test -d \"$ACKMARK_LIB\" -a -f log", team.top());
       assertThrows(
-          UsageException.class,
-          () -> trees.build(repository, "two", "seq 100 >&2; exit 1", team.top()));
+          UsageException.class, () -> trees.build("two", "seq 100 >&2; exit 1", team.top()));
     }
     String text = said.toString(StandardCharsets.UTF_8);
     assertTrue(text.contains("| 100\n") && !text.contains("| 50\n"), text);
@@ -145,7 +144,7 @@ class RepositoryIT {
       try {
         Path tree = trees.checkOut(repository, first);
         String message =
-            assertThrows(UsageException.class, () -> trees.build(repository, "one", "./log", tree))
+            assertThrows(UsageException.class, () -> trees.build("one", "./log", tree))
                 .getMessage();
         assertTrue(message.contains(advice), message);
       } finally {

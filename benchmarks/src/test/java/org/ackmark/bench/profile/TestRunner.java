@@ -5,10 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
-/** A CI runner in one folder, which also holds its home and its {@code /var/tmp}. */
+/** A CI runner in one folder, which also holds its home. */
 record TestRunner(Path folder, Map<String, String> settings) {
   /** Installs a stand-in for a program. */
   void program(String name, String script) throws IOException {
@@ -18,10 +17,8 @@ record TestRunner(Path folder, Map<String, String> settings) {
   }
 
   /** Starts a script without the variables of the CI that runs this test. */
-  Process start(String script, String... words) throws IOException {
-    ProcessBuilder job =
-        new ProcessBuilder("sh", "-ec", script.replace("/var/tmp", folder + "/swept"), "job");
-    job.command().addAll(List.of(words));
+  private Process start(String script) throws IOException {
+    ProcessBuilder job = new ProcessBuilder("sh", "-ec", script, "job");
     job.environment().clear();
     job.environment().put("PATH", folder + ":" + System.getenv("PATH"));
     job.environment().put("HOME", folder + "/home");

@@ -70,7 +70,6 @@ class WorkflowTest {
   void shouldNotNameAnOlderVersion() throws IOException {
     String name = "ackmark-" + Files.readString(Path.of("../pom.xml")).split("</?version>")[1];
     assertTrue(text("watch").contains("/opt/" + name + "-linux"), name);
-    assertTrue(Files.readString(Path.of("../ackmark-ci")).contains(name + "}"), name);
     assertTrue(Files.readString(Path.of("src/main/my-log/.gitlab-ci.yml")).contains(name), name);
     assertTrue(Files.readString(Path.of("../wal/README.md")).contains(name + "-libraries"), name);
     assertTrue(Files.readString(Path.of("docs/install.md")).contains(name), name);
@@ -101,16 +100,13 @@ class WorkflowTest {
             folder,
             Map.of("GITHUB_REPOSITORY", "a/b", "GITHUB_REF_NAME", branch, "MAIN_BRANCH", "main"));
     runner.program("ackmark/ackmark", "[ $1 = gate ] || touch \"$5/new\"");
-    Files.createDirectories(folder.resolve("swept/ackmark-baselines/old"));
 
     String verdict = new YAMLMapper().readTree(text("watch")).findValuesAsString("run").getLast();
     assertFalse(runner.succeeds(verdict), "there is no baseline");
     assertTrue(runner.succeeds("INIT=true\n" + verdict));
 
-    for (String run : List.of("old", "new")) {
-      assertEquals(
-          branch.equals("main"),
-          Files.exists(folder.resolve("home/.local/state/ackmark/a/b/watch/" + run)));
-    }
+    assertEquals(
+        branch.equals("main"),
+        Files.exists(folder.resolve("home/.local/state/ackmark/a/b/watch/new")));
   }
 }

@@ -89,7 +89,7 @@ public record GateResult(
 
   /**
    * Returns the number of points with each outcome, and any reasons for a missing verdict. An
-   * untested guarantee comes early, because jobs look for it in a summary that cuts long sentences.
+   * untested guarantee comes early, because a summary cuts long sentences.
    */
   public String sentence() {
     if (problem != null) {

@@ -22,6 +22,9 @@ public final class StepSummary {
   /** The size limit of one step's summary; GitHub allows 1,024 KiB. */
   public static final int MAX_BYTES = 1_000_000;
 
+  /** GitHub allows 65,536 characters in a comment. */
+  public static final int MAX_COMMENT_BYTES = 60_000;
+
   private static final int MAX_ROWS_SHOWN = 20;
   private static final int MAX_NOTES = 20;
   private static final String FOLDED_END = "\n</details>\n";

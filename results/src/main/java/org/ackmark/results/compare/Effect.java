@@ -74,8 +74,16 @@ public record Effect(
 
   /** Returns whether the estimate is a loss beyond the margin. */
   public boolean exceedsMargin() {
+    return worse() && isBeyondMargin();
+  }
+
+  /** Returns whether the estimate is a gain beyond the margin. */
+  boolean gainsBeyondMargin() {
+    return !worse() && isBeyondMargin();
+  }
+
+  private boolean isBeyondMargin() {
     return effectPercent != null
-        && (higherIsBetter ? -1 : 1) * Math.log1p(effectPercent / 100)
-            > Math.log1p(marginPercent / 100);
+        && Math.abs(Math.log1p(effectPercent / 100)) > Math.log1p(marginPercent / 100);
   }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Point;
 import org.ackmark.results.Run;
@@ -35,6 +36,8 @@ public final class JmhComparison {
   /** With JMH's defaults, this is over half an hour for each benchmark. */
   private static final int MAX_ADVISED_FORKS = 20;
 
+  private static final ToIntFunction<Point> IN_ALL = _ -> Integer.MAX_VALUE;
+
   private final JmhForks base;
   private final JmhForks candidate;
   private final Margins margins;
@@ -42,38 +45,51 @@ public final class JmhComparison {
   private final double confidence;
 
   private JmhComparison(
-      List<StoredRun> base, List<StoredRun> candidate, Margins margins, double confidence) {
+      List<StoredRun> base,
+      List<StoredRun> candidate,
+      Margins margins,
+      double confidence,
+      ToIntFunction<Point> askedIn) {
     this.confidence = confidence;
-    this.base = new JmhForks("base", base);
-    this.candidate = new JmhForks("candidate", candidate);
+    this.base = new JmhForks("base", base, askedIn);
+    this.candidate = new JmhForks("candidate", candidate, askedIn);
     this.margins = margins.forRounding(List.of(base.getLast(), candidate.getLast()));
     this.byFile = base.size() >= SessionComparison.MIN_RUNS;
   }
 
   /** Compares runs, each side oldest first. Copies of a file count once. */
   public static Comparison of(List<StoredRun> base, List<StoredRun> candidate, Margins margins) {
-    return of(base, candidate, margins, Rules.STANDARD.confidence());
+    return of(base, candidate, margins, Rules.STANDARD.confidence(), IN_ALL);
   }
 
-  /** Takes the confidence of each interval, for those who look at the results more than once. */
+  /**
+   * Compares for those who look at the results more than once.
+   *
+   * @param confidence that of each interval
+   * @param askedIn the number of runs, from the first, that were asked for a benchmark
+   */
   static Comparison of(
-      List<StoredRun> base, List<StoredRun> candidate, Margins margins, double confidence) {
+      List<StoredRun> base,
+      List<StoredRun> candidate,
+      Margins margins,
+      double confidence,
+      ToIntFunction<Point> askedIn) {
     Set<String> seen = new HashSet<>();
     List<StoredRun> candidates = candidate.stream().filter(r -> seen.add(r.identity())).toList();
     List<StoredRun> others = base.stream().filter(r -> seen.add(r.identity())).toList();
     if (others.isEmpty()) {
-      return new JmhComparison(base, candidates, margins, confidence)
+      return new JmhComparison(base, candidates, margins, confidence, askedIn)
           .comparison(
               Design.TWO_RUNS, "base and candidate are the same results; specify different files");
     }
-    JmhComparison files = new JmhComparison(others, candidates, margins, confidence);
+    JmhComparison files = new JmhComparison(others, candidates, margins, confidence, askedIn);
     return files.comparison(files.byFile ? Design.SESSIONS : Design.TWO_RUNS, null);
   }
 
   /** Shows the effect of a change of environment, without a verdict. */
   public static Comparison across(
       List<StoredRun> base, List<StoredRun> candidate, Margins margins) {
-    return new JmhComparison(base, candidate, margins, Rules.STANDARD.confidence())
+    return new JmhComparison(base, candidate, margins, Rules.STANDARD.confidence(), IN_ALL)
         .comparison(
             Design.ENVIRONMENTS,
             "environments are compared: differences are attributed to the environment, not a"

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
@@ -18,12 +19,18 @@ import org.ackmark.results.summary.Groups;
 final class JmhForks {
   private final String name;
   private final List<StoredRun> runs;
+  private final ToIntFunction<Point> askedIn;
   private final List<Map<Point, List<Observation>>> files;
   private final Set<Point> points = new LinkedHashSet<>();
 
-  /** Takes at least one run, the oldest first. */
-  JmhForks(String name, List<StoredRun> runs) {
+  /**
+   * Takes at least one run, the oldest first.
+   *
+   * @param askedIn the number of runs, from the first, that were asked for a benchmark
+   */
+  JmhForks(String name, List<StoredRun> runs, ToIntFunction<Point> askedIn) {
     this.name = name;
+    this.askedIn = askedIn;
     this.runs = List.copyOf(runs);
     this.files =
         runs.stream()
@@ -74,7 +81,11 @@ final class JmhForks {
 
   /** Describes the missing results of a benchmark; null if there are none. */
   String lacking(Point point) {
-    long without = files.stream().filter(file -> !file.containsKey(point)).count();
+    long without =
+        files.stream()
+            .limit(askedIn.applyAsInt(point))
+            .filter(file -> !file.containsKey(point))
+            .count();
     if (without > 0) { // JMH leaves a benchmark that failed at once out of its file
       return "the %s has no result of this benchmark%s"
           .formatted(name, without == files.size() ? "" : " in " + without + " of its files");

@@ -110,6 +110,22 @@ public record PairedNights(List<Night> nights) {
 
   /** Returns the last comparison, with the regressions that it can't rule out. */
   public Comparison judgedLast() {
+    Comparison judged = withOpenRegressions();
+    Stream<String> gain = Stream.of("faster, and no benchmark is slower").filter(_ -> isGain());
+    return judged.withNotes(Stream.concat(gain, judged.notes().stream()).toList());
+  }
+
+  /**
+   * Returns whether the last night may become the base. That would forgive a loss within the
+   * margin, so no benchmark may be significantly slower.
+   */
+  public boolean isGain() {
+    Night last = nights.getLast();
+    return withOpenRegressions().outcome() == Outcome.IMPROVED
+        && last.effects.keySet().stream().noneMatch(last::isSlower);
+  }
+
+  private Comparison withOpenRegressions() {
     Night last = nights.getLast();
     List<Effect> open = new ArrayList<>();
     for (Effect effect : last.comparison.judged()) {
@@ -124,14 +140,7 @@ public record PairedNights(List<Night> nights) {
                   .build())
           .ifPresent(open::add);
     }
-    Comparison judged = last.comparison.withRegressions(open);
-    if (judged.outcome() != Outcome.IMPROVED
-        || last.effects.keySet().stream().anyMatch(last::isSlower)) {
-      return judged;
-    }
-    // A job then makes this commit the base, which would forgive a loss within the margin.
-    Stream<String> gain = Stream.of("faster, and no benchmark is slower");
-    return judged.withNotes(Stream.concat(gain, judged.notes().stream()).toList());
+    return last.comparison.withRegressions(open);
   }
 
   /** Nights that are too short to fail alone count together, as the runs of a baseline do. */

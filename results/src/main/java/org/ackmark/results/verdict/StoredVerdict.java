@@ -40,9 +40,7 @@ public record StoredVerdict(Kind verdict, String sentence, Boolean partial) {
 
   /** Returns a clause that begins with what was judged, as in {@code guarantee passed: …}. */
   public String about(String subject) {
-    // The CI script of version 1.2.0 fails its job by finding "guarantee not judged" in a summary.
-    String word = verdict == Kind.NOT_JUDGED ? "not judged" : Terms.cell(answer());
-    String whole = subject + " " + word + ": " + sentence;
+    String whole = subject + " " + Terms.cell(answer()) + ": " + sentence;
     return partial != null && partial ? sentence : OlderFiles.partialPass(sentence).orElse(whole);
   }
 

@@ -96,7 +96,7 @@ class GuaranteeCheckTest {
     GateResult first = ComparisonSamples.unable("no baseline").with(check(UNCOUNTED).orElseThrow());
     for (GateResult result : List.of(first, gate(UNCOUNTED))) {
       String summary = StepSummary.render(result, StepSummary.MAX_BYTES);
-      assertTrue(summary.contains("guarantee not judged"), summary);
+      assertTrue(summary.contains("guarantee inconclusive"), summary);
     }
   }
 

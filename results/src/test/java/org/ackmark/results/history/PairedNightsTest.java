@@ -10,13 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.ci.GateResult;
-import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.JmhRounds;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
@@ -25,7 +25,6 @@ import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.jmh.JmhFile;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.report.HistoryPage;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.ObjectNode;
@@ -43,14 +42,10 @@ class PairedNightsTest {
   private PairedNights nights = new PairedNights(List.of());
   private Random random = new Random(Long.getLong("seed", 1));
   private double noise = 0.03;
-
-  @BeforeEach
-  void firstCommit() throws IOException {
-    accept("aaaa");
-  }
+  private String accepted = "aaaa";
 
   @Test
-  void shouldNotDependOnTheCpuOfAJob() throws IOException {
+  void shouldNotDependOnTheCpuOfAJob() {
     int[] alone = teams(ONE_CPU);
     int[] pool = teams(THREE_CPUS);
     System.out.printf(
@@ -60,17 +55,17 @@ class PairedNightsTest {
   }
 
   /** Returns the red nights of unchanged code, and the teams that fail in the first slow night. */
-  private int[] teams(double[] cpus) throws IOException {
+  private int[] teams(double[] cpus) {
     int[] counts = new int[2];
     for (int team = 0; team < TEAMS; team++) {
       random = new Random(team);
       nights = new PairedNights(List.of());
-      accept("aaaa");
+      accepted = "aaaa";
       Random draw = new Random(-team);
       double base = 1;
       for (int night = 0; night < NIGHTS; night++) {
         if (night == 50) {
-          accept("bbbb");
+          accepted = "bbbb";
           base = 1.25;
         }
         double cpu = cpus[draw.nextInt(cpus.length)];
@@ -90,7 +85,7 @@ class PairedNightsTest {
   }
 
   @Test
-  void shouldNotTurnGreenInANoisyNight() throws IOException {
+  void shouldNotTurnGreenInANoisyNight() {
     assertEquals(Outcome.SAME, night(1));
     assertEquals(Outcome.REGRESSED, night(1.5));
     noise = 1;
@@ -98,7 +93,7 @@ class PairedNightsTest {
     assertEquals(Outcome.INCONCLUSIVE, nights.nights().getLast().comparison().outcome());
     assertTrue(page().contains(">1 open regression in 1 benchmark<"));
 
-    accept("bbbb");
+    accepted = "bbbb";
     assertEquals(Outcome.INCONCLUSIVE, night(1.1));
     assertTrue(page().contains("the reference is now commit bbbb"));
   }
@@ -167,33 +162,25 @@ class PairedNightsTest {
     return HistoryPage.render(nights.history(result), "test");
   }
 
-  private void accept(String commit) throws IOException {
-    Files.writeString(Files.createDirectories(folder.resolve("base")).resolve("commit"), commit);
-  }
-
   private Outcome night(double time) {
     return night(1, new double[] {1}, time);
   }
 
   /** The runner's speed wanders by 1 % from one run of JMH to the next. */
   private Outcome night(double cpu, double[] base, double... candidate) {
-    List<StoredRun> before = new ArrayList<>();
-    List<StoredRun> after = new ArrayList<>();
-    Comparison found = null;
+    JmhRounds rounds = JmhRounds.of(accepted, "tonight");
     double runner = cpu;
-    for (int round = 1; round <= 20 && isOpen(found); round++) {
+    for (int round = 1; rounds.needMore(MARGINS); round++) {
+      Map<Boolean, StoredRun> files = new HashMap<>();
       for (boolean isBase : List.of(round % 2 == 1, round % 2 == 0)) {
         runner *= Math.exp(0.01 * random.nextGaussian());
-        (isBase ? before : after).add(measured(runner, isBase ? base : candidate));
+        files.put(isBase, measured(runner, isBase ? base : candidate));
       }
-      found = round < 3 ? null : new JmhRounds(folder, before, after).compared(MARGINS);
+      rounds = rounds.plus(files.get(true), files.get(false));
     }
-    nights = nights.plus(START.plus(Duration.ofDays(nights.nights().size())), found);
+    nights =
+        nights.plus(START.plus(Duration.ofDays(nights.nights().size())), rounds.compared(MARGINS));
     return nights.judgedLast().outcome();
-  }
-
-  private static boolean isOpen(Comparison found) {
-    return found == null || found.outcome() == Outcome.INCONCLUSIVE;
   }
 
   private StoredRun measured(double runner, double[] times) {
