@@ -36,12 +36,13 @@ final class BaselineBranch implements Closeable {
     void apply(Path directory) throws IOException, InterruptedException;
   }
 
-  BaselineBranch(String name, Settings settings, Candidate candidate) throws IOException {
+  BaselineBranch(String name, Settings settings, Candidate candidate, Path temporary)
+      throws IOException {
     this.settings = settings;
     this.candidate = candidate;
     this.name = name;
     this.remote = Remote.holding(name, settings, candidate);
-    this.copy = Files.createTempDirectory("ackmark-baselines-");
+    this.copy = Files.createTempDirectory(temporary, "ackmark-baselines-");
   }
 
   String name() {

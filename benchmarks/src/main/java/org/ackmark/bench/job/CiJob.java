@@ -2,6 +2,7 @@ package org.ackmark.bench.job;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import org.ackmark.bench.process.BuildTrees;
 import org.ackmark.bench.process.Closing;
 import org.ackmark.results.Reason;
 import org.ackmark.results.ResultsException;
+import org.ackmark.results.Run;
 
 /**
  * The job that {@code ackmark-ci} starts. It fails if a repository's log or JMH benchmarks have
@@ -44,6 +46,7 @@ public final class CiJob {
   private final JobReport report;
   private final UnaryOperator<Subject> measuring;
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+  private Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
 
   /** Takes what may replace the measurement, so that a test can choose the verdict. */
   CiJob(Runner runner, UnaryOperator<Subject> measuring) {
@@ -86,6 +89,9 @@ public final class CiJob {
     if (command.equals("pull-request") && words.size() == 2 && commit.isPresent()) {
       Subject subject = prepare(candidate, false);
       String base = MergeBase.in(candidate.git(), settings.runner()).with(commit.get());
+      if (candidate.git().head().equals(Optional.of(new Run.Git(base, false)))) {
+        report.tell("Both sides are the same commit, because the target has it already.");
+      }
       report.judged(subject.beside(base).judgedBy(settings.gate()));
     } else if (words.equals(List.of("nightly"))) {
       Subject subject = prepare(candidate, true);
@@ -114,9 +120,10 @@ public final class CiJob {
     settings.check();
     Workspace workspace = new Workspace(settings);
     resources.push(workspace);
+    temporary = workspace.scratch(); // which the next job empties, if this one is killed
     Map<String, String> variables = new HashMap<>(runner.environment());
     variables.putAll(workspace.variables());
-    BuildTrees trees = new BuildTrees(runner.terminal().err(), workspace.scratch(), variables);
+    BuildTrees trees = new BuildTrees(runner.terminal().err(), temporary, variables);
     resources.push(trees);
     Builds builds = new Builds(settings, candidate, trees);
     return measuring.apply(
@@ -130,7 +137,8 @@ public final class CiJob {
     Optional<BaselineBranch> results = Optional.empty();
     if (settings.baselineBranch().isPresent()) {
       results =
-          Optional.of(new BaselineBranch(settings.baselineBranch().get(), settings, candidate));
+          Optional.of(
+              new BaselineBranch(settings.baselineBranch().get(), settings, candidate, temporary));
       resources.push(results.get());
     }
     return settings.acceptedBranch().isPresent()

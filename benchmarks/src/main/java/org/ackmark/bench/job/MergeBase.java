@@ -26,7 +26,14 @@ record MergeBase(Remote origin) {
    * @throws UsageException if there is no such target, or they share no commit
    */
   String with(String name) throws IOException {
-    String target = commit(name);
+    String base = withCommit(commit(name), name);
+    Optional<String> earlier = origin.repository().find(name);
+    // A job that has waited may find that its pull request was merged meanwhile.
+    boolean merged = origin.repository().find("HEAD").equals(Optional.of(base));
+    return merged && earlier.isPresent() ? withCommit(earlier.get(), name) : base;
+  }
+
+  private String withCommit(String target, String name) throws IOException {
     if (parents().contains(target)) {
       return target;
     }

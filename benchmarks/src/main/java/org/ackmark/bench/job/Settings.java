@@ -18,7 +18,7 @@ record Settings(Runner runner) {
       "\"$JAVAC\" --release 25 -cp \"$ACKMARK_LIB/*\" -d build *.java && cp -R META-INF build";
 
   /** What Git does not allow in the name of a branch, and a title may well have. */
-  private static final String NOT_IN_A_BRANCH = "[\\p{Cntrl} ~^:?*\\[\\\\]+";
+  private static final String NOT_IN_A_BRANCH = "[\\p{Cntrl} ~^:?*\\[\\\\]+|\\.{2,}|\\.$|@\\{";
 
   /**
    * Checks what would otherwise fail only after the measurement.

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.bench.analysis.Gate;
 import org.ackmark.bench.analysis.Judgement;
 import org.ackmark.bench.command.ExitCode;
@@ -118,6 +119,7 @@ record StoredRuns(Settings settings, Candidate candidate, Optional<BaselineBranc
     if (commit.isEmpty()) {
       candidate.requireMain("name the commit to accept");
     }
+    AtomicReference<String> wanted = new AtomicReference<>(commit.orElse(null));
     update(
         "accept",
         runs -> {
@@ -128,7 +130,8 @@ record StoredRuns(Settings settings, Candidate candidate, Optional<BaselineBranc
           // Nobody has looked at a run that failed while this job was waiting for its turn.
           Path named = failed.resolve(COMMIT);
           String measured = Files.exists(named) ? Files.readString(named).strip() : "";
-          if (!measured.isEmpty() && !measured.startsWith(commit.orElse(""))) {
+          wanted.compareAndSet(null, measured); // it holds if another job pushes first
+          if (!measured.isEmpty() && !measured.startsWith(wanted.get())) {
             throw new UsageException(
                 "the last failed run measured commit %s; read its summary first"
                     .formatted(measured));

@@ -2,8 +2,8 @@ package org.ackmark.bench.process;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
@@ -169,15 +169,46 @@ public record Repository(Path top) {
     if (Files.exists(shared.resolve("shallow"))) {
       Files.copy(shared.resolve("shallow"), own.resolve("shallow"));
     }
-    String tags = run("for-each-ref", "--format=%(objectname) %(refname)", "refs/tags");
-    Files.writeString(own.resolve("packed-refs"), tags.isEmpty() ? "" : tags + "\n");
-    // This repository writes the files, because it has the filters and the remote of a partial
-    // clone.
-    List<String> words = new ArrayList<>(List.of("--work-tree=" + folder));
-    words.addAll(List.of("-c", "core.sparseCheckout=false", "-c", "core.splitIndex=false"));
-    words.addAll(List.of("read-tree", "--reset", "-u", "--no-recurse-submodules", commit));
-    tool(words).with(Map.of("GIT_INDEX_FILE", own.resolve("index").toString())).runAsIo();
+    // A build may describe its commit by a tag, check its changes against origin/main, or find a
+    // submodule by an address that is relative to origin.
+    String refs =
+        run(
+            "for-each-ref",
+            "--format=%(objectname) %(refname)",
+            "refs/heads",
+            "refs/remotes",
+            "refs/tags");
+    Files.writeString(own.resolve("packed-refs"), refs.isEmpty() ? "" : refs + "\n");
+    Optional<String> origin = ask("config", "remote.origin.url");
+    if (origin.isPresent() && copy.ask("remote", "add", "--", "origin", origin.get()).isEmpty()) {
+      throw new IOException(
+          folder + " can't be given the address of origin"); // it may hold a token
+    }
+    writeFiles(commit, own);
     copy.tool(List.of("update-ref", "--no-deref", "HEAD", commit)).runAsIo();
+  }
+
+  /** This repository writes them, because it has the filters and the remote of a partial clone. */
+  private void writeFiles(String tree, Path own) throws IOException {
+    into(
+            own,
+            own.resolve("index"),
+            "--work-tree=" + own.getParent(),
+            "-c",
+            "core.sparseCheckout=false",
+            "read-tree",
+            "--reset",
+            "-u",
+            "--no-recurse-submodules",
+            tree)
+        .runAsIo();
+  }
+
+  /** Returns git for this repository, but with another index and the objects of another one. */
+  private Tool into(Path other, Path index, String... words) throws IOException {
+    return tool(Stream.concat(Stream.of("-c", "core.splitIndex=false"), Stream.of(words)).toList())
+        .with(
+            Map.of("GIT_INDEX_FILE", index.toString(), "GIT_OBJECT_DIRECTORY", other + "/objects"));
   }
 
   private static void unpackSubmodule(Submodule module, Path folder, Consumer<String> notes)
@@ -200,22 +231,22 @@ public record Repository(Path top) {
    * tracks. Any other file may be the product of an earlier build, and is left out.
    */
   public void copy(Path folder) throws IOException {
-    checkOut(commit("HEAD"), Files.createDirectories(folder).toRealPath());
-    List<String> changed = paths("diff-index", "-z", "--name-only", "--ignore-submodules", "HEAD");
-    for (String path : changed) {
-      DirectoryTrees.delete(folder.resolve(path));
-    }
-    for (String path : changed) {
-      Path file = top.resolve(path);
-      if (Files.isSymbolicLink(file) || Files.isRegularFile(file)) {
-        Files.createDirectories(folder.resolve(path).getParent());
-        Files.copy(file, folder.resolve(path), LinkOption.NOFOLLOW_LINKS);
-      }
-    }
-    for (String entry : paths("ls-files", "-z", "--stage")) {
-      Path module = top.resolve(entry.split("\t", 2)[1]);
-      if (entry.startsWith(SUBMODULE) && Files.exists(module.resolve(".git"))) {
-        new Repository(module).copy(folder.resolve(top.relativize(module)));
+    Path own = Files.createDirectories(folder).toRealPath().resolve(".git");
+    checkOut(commit("HEAD"), own.getParent());
+    // The changes are staged in a copy of the index, and their objects go to the new repository.
+    Path index = own.resolve("changes");
+    Files.copy(
+        top.resolve(run("rev-parse", "--git-path", "index")),
+        index,
+        StandardCopyOption.COPY_ATTRIBUTES);
+    into(own, index, "add", "--update").runAsIo();
+    String tree =
+        into(own, index, "write-tree", "--missing-ok").discardingErrors().runAsIo().strip();
+    writeFiles(tree, own);
+    for (Submodule module : new Repository(own.getParent()).submodules(tree)) {
+      Repository original = new Repository(top.resolve(module.path));
+      if (Files.exists(original.top.resolve(".git"))) {
+        original.copy(folder.resolve(module.path));
       }
     }
   }
@@ -232,8 +263,20 @@ public record Repository(Path top) {
     return paths("ls-tree", "-r", "-d", "-z", commit).stream()
         .filter(entry -> entry.startsWith(SUBMODULE))
         .map(entry -> entry.split("[ \t]", 4)) // mode, type, commit and path
-        .map(parts -> new Submodule(parts[3], parts[2], new Repository(top.resolve(parts[3]))))
+        .map(parts ->
+            new Submodule(
+                parts[3], parts[2], new Repository(top.resolve(pathNow(commit, parts[3])))))
         .toList();
+  }
+
+  /** A submodule keeps its name when it is moved. */
+  private String pathNow(String commit, String path) {
+    return ask("config", "-z", "--blob", commit + ":.gitmodules", "--list").stream()
+        .flatMap(all -> Stream.of(all.split("\0")))
+        .filter(entry -> entry.endsWith(".path\n" + path))
+        .flatMap(entry -> ask("config", "--file", ".gitmodules", entry.split("\n", 2)[0]).stream())
+        .findFirst()
+        .orElse(path);
   }
 
   /** Returns the output of a command of git; empty if it fails. */

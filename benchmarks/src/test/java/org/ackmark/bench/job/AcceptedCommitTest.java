@@ -116,10 +116,10 @@ class AcceptedCommitTest {
 
   @Test
   void shouldTakeATitleAsTheNameOfASuite() throws IOException {
-    team.settings.put("LOG", "Core: maps");
+    team.settings.put("LOG", "Core: maps etc.");
     assertEquals(0, team.job("init"));
     assertEquals(0, team.job("nightly"));
-    assertEquals(first, team.inOrigin("rev-parse", "ackmark-accepted/Core-maps"));
+    assertEquals(first, team.inOrigin("rev-parse", "ackmark-accepted/Core-maps-etc-"));
     team.settings.put("LOG", "maps.lock");
     assertEquals(2, team.job("init"));
   }
@@ -155,6 +155,9 @@ class AcceptedCommitTest {
 
     assertEquals(1, team.jobIn(team.clone.top(), "nightly"));
     assertTrue(nights().containsAll(before));
+    assertTrue(
+        DirectoryTrees.entries(team.folder).stream()
+            .noneMatch(it -> it.toString().contains("ackmark-baselines")));
     assertEquals(hook.startsWith("pre") ? 2 : 3, nights().size());
     assertEquals(List.of(), DirectoryTrees.entries(team.folder.resolve("data")));
   }

@@ -70,6 +70,13 @@ class JmhSuiteTest {
   }
 
   @Test
+  void shouldNotOverlookASettledBenchmarkThatFailsOnlyForTheCandidate() throws IOException {
+    team.settings.put("JMH", "grep -q new times || JMH_PATTERN=\n" + Team.JMH);
+    assertEquals(5, change("70\n100 0.5", "70\n100 0.5 new"));
+    assertTrue(team.summary().contains("| FAILED | B.m1 "), team.summary());
+  }
+
+  @Test
   void shouldSelectNoMethodWhoseNameOnlyBeginsAlike() {
     Pattern pattern = Pattern.compile(JmhSuite.pattern(List.of("a.Out$In.get", "a.B.größe")));
     assertEquals(

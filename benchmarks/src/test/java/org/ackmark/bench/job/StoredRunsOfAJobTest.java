@@ -238,6 +238,21 @@ class StoredRunsOfAJobTest {
   }
 
   @Test
+  void shouldNotAcceptTheRunOfAJobThatPushedFirst() throws IOException {
+    startInBranch();
+    team.judge(Outcome.REGRESSED);
+    assertEquals(1, night("seen"));
+    String seen = team.inOrigin("rev-parse", "kept");
+    team.push("2");
+    assertEquals(1, night("unseen"));
+    team.inOrigin("branch", "rival", "kept");
+    team.inOrigin("branch", "--force", "kept", seen);
+    team.settings.put("DURING_PROMOTE", "git -C \"$TEAM/origin\" branch -f kept rival");
+    assertEquals(2, team.job("accept"));
+    assertEquals(List.of("seen", "unseen"), inBranch());
+  }
+
+  @Test
   void shouldNotStoreARepeatedJobOfAnOldCommitAsTheLatestRun() throws IOException {
     startInBranch();
     team.judge(Outcome.REGRESSED);

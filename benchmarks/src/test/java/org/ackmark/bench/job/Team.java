@@ -81,6 +81,7 @@ final class Team {
           crash) eval "${DURING_CRASH-}"; exit "${CRASH:-0}" ;;
           run) mkdir -p "$OUT/run"; echo "${JOB-}" >"$OUT/run/run.json" ;;
           baseline)
+            eval "${DURING_PROMOTE-}"
             [ "${PROMOTE:-0}" = 0 ] || exit "$PROMOTE"
             copy=$5/run-$(ls "$5" 2>/dev/null | wc -l)
             mkdir -p "$copy"

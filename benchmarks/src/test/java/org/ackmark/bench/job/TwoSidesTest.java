@@ -90,6 +90,34 @@ class TwoSidesTest {
   }
 
   @Test
+  void shouldStillJudgeAPullRequestThatWasMergedWhileItsJobWaited() throws IOException {
+    switchTo("-c", "feature");
+    team.push("130");
+    TestRepository clone = team.checkOut();
+    clone.git("fetch", "--quiet", "--depth=1", "origin", "main:refs/remotes/origin/main");
+    team.inOrigin("branch", "--force", "main", "feature");
+    assertEquals(1, team.jobIn(clone.top(), "pull-request", "origin/main"));
+    assertFalse(team.summary().contains("the same commit"));
+    assertEquals(0, team.job("pull-request", "origin/main"));
+    assertTrue(team.summary().contains("the same commit"), team.summary());
+  }
+
+  @Test
+  void shouldLetABuildReadOriginAndAMovedSubmodule() throws IOException {
+    TestRepository.in(team.folder.resolve("lib")).commit("part", "");
+    team.source.git("submodule", "add", "--quiet", "../lib", "lib");
+    team.push("100");
+    team.source.git("mv", "lib", "vendor");
+    team.push("101");
+    TestRepository clone = team.checkOut();
+    clone.git("submodule", "update", "--quiet", "--init");
+    team.settings.put(
+        "BUILD",
+        "git rev-parse origin/main\ngit submodule update --init\nls */part\ngit ls-remote origin");
+    assertEquals(0, team.jobIn(clone.top(), "pull-request", "HEAD^1"), team.read("log"));
+  }
+
+  @Test
   void shouldRefuseATargetThatIsMissingOrUnrelated() throws IOException {
     switchTo("--orphan", "other");
     team.push("101");
@@ -109,9 +137,11 @@ class TwoSidesTest {
     Files.createFile(top.resolve("added"));
     team.clone.git("add", "added");
     Files.createFile(top.resolve("product"));
+    String objects = team.clone.git("count-objects");
     team.settings.put("BUILD", "echo * >>\"$TEAM/seen\"");
     assertEquals(1, team.jobIn(top, "pull-request", "main"));
     assertEquals("added times\nremoved times\n", team.read("seen"));
+    assertEquals(objects, team.clone.git("count-objects"));
     assertTrue(team.read("log").contains("and not product"), team.read("log"));
   }
 

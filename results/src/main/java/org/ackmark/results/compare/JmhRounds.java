@@ -47,6 +47,9 @@ public record JmhRounds(
   private static final double FIRST_LOOK = 0.975;
   private static final double LATER_LOOK = 0.996;
 
+  /** No later round corrects a benchmark that was settled by luck, so that takes more evidence. */
+  private static final double LAST_LOOK = 0.9995;
+
   public JmhRounds {
     base = List.copyOf(base);
     candidate = List.copyOf(candidate);
@@ -107,16 +110,13 @@ public record JmhRounds(
         || (base.size() < MAX_ROUNDS && compared(margins).outcome() == Outcome.INCONCLUSIVE);
   }
 
-  /**
-   * Returns a copy in which the methods are settled that are no slower for all their parameters. No
-   * later round corrects that, so it always takes the higher confidence.
-   */
+  /** Returns a copy in which the methods are settled that are no slower with any parameter. */
   public JmhRounds settle(Margins margins) {
     if (base.size() < MIN_ROUNDS) {
       return this;
     }
     Map<String, Integer> all = new HashMap<>(settled);
-    Groups.by(compared(margins, LATER_LOOK).judged(), it -> method(it.point()))
+    Groups.by(compared(margins, LAST_LOOK).judged(), it -> method(it.point()))
         .forEach((method, effects) -> {
           if (effects.stream().allMatch(JmhRounds::isClear)) {
             all.putIfAbsent(method, base.size());
@@ -186,12 +186,23 @@ public record JmhRounds(
 
   private Comparison compared(Margins margins, double confidence) {
     Set<Point> known = points(base).collect(Collectors.toSet());
+    // A command may ignore that a method is settled. Then what one side has, the other must have.
+    Map<String, Integer> askedIn = new HashMap<>(settled);
+    for (List<StoredRun> side : List.of(base, candidate)) {
+      for (int round = 1; round <= side.size(); round++) {
+        for (Observation fork : side.get(round - 1).observations()) {
+          if (askedIn.getOrDefault(method(fork.point()), round) < round) {
+            askedIn.put(method(fork.point()), round);
+          }
+        }
+      }
+    }
     return JmhComparison.of(
         base,
         candidate.stream().map(it -> only(known, it)).toList(),
         margins,
         confidence,
-        point -> settled.getOrDefault(method(point), Integer.MAX_VALUE));
+        point -> askedIn.getOrDefault(method(point), Integer.MAX_VALUE));
   }
 
   private static Stream<Point> points(List<StoredRun> rounds) {

@@ -30,7 +30,7 @@ class JmhRoundsTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @CsvSource({"0, 1", "0, 1.09", "0, 1.25", "1, 1.09", "1, 1.11", "1, 1.15", "1, 0.8"})
+  @CsvSource({"0, 1", "0, 1.09", "0, 1.25", "1, 1.09", "1, 1.105", "1, 1.15", "1, 0.8"})
   void shouldNotErrMoreOftenForSettlingBenchmarksEarly(int changed, double factor) {
     Tally whole = new Tally();
     Tally settling = new Tally();
@@ -53,6 +53,25 @@ class JmhRoundsTest {
     boolean slower = factor > 1.1;
     assertTrue(settling.errors(slower) <= whole.errors(slower), settling + " against " + whole);
     assertTrue(factor != 1 || 2 * settling.forks < whole.forks, settling + " against " + whole);
+  }
+
+  /** Three rounds pass this benchmark with a confidence of 99.6 %, as a lucky slow one might. */
+  @ParameterizedTest
+  @CsvSource({"1.5, 2", "0.5, 1"})
+  void shouldNotSettleABenchmarkThatHasOnlyJustPassed(double spread, int open) {
+    JmhRounds rounds = JmhRounds.of(null, null);
+    for (int round = 0; round < JmhRounds.MIN_ROUNDS; round++) {
+      rounds =
+          rounds.plus(beside(100 + spread * round, round), beside(100.01 + spread * round, round));
+    }
+    assertEquals(open, rounds.settle(MARGINS).unsettled().size());
+  }
+
+  private StoredRun beside(double time, int round) {
+    return file(
+        JmhFile.result("quiet", "avgt", "us/op", 100 + round / 100.0),
+        JmhFile.result("noisy", "avgt", "us/op", 100 + round * 30),
+        JmhFile.result("close", "avgt", "us/op", time));
   }
 
   @Test
