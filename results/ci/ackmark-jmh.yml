@@ -15,7 +15,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
-        with: {distribution: temurin, java-version: 21}
+        with: {distribution: temurin, java-version: 25}
       - uses: OWNER/REPOSITORY/.github/actions/track@COMMIT
         with:
           build: mvn -B -q package -DskipTests

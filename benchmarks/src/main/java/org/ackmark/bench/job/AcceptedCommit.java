@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import org.ackmark.bench.analysis.Judgement;
@@ -22,7 +23,7 @@ import org.ackmark.results.text.Shell;
 final class AcceptedCommit implements Reference {
   private static final String NIGHTS = "nights";
   private static final DateTimeFormatter IN_A_NAME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss").withZone(ZoneOffset.UTC);
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private final String branch;
   private final Settings settings;

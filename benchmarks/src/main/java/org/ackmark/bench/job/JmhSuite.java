@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.ackmark.bench.analysis.Judgement;
+import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildTrees;
 import org.ackmark.results.compare.JmhRounds;
@@ -43,7 +45,6 @@ final class JmhSuite implements Subject {
     JmhRounds rounds = JmhRounds.of(commit, builds.checkout().commit());
     for (int round = 1; ; round++) {
       String pattern = pattern(rounds.unsettled());
-      settings.runner().step("Round " + round);
       // The order alternates, so that a drift of the runner's speed favours neither build.
       if (round % 2 == 1) {
         rounds = rounds.plus(run("base", base, pattern), run("candidate", candidate, pattern));
@@ -54,18 +55,29 @@ final class JmhSuite implements Subject {
       Margins margins = settings.gate().margins(rounds);
       boolean late = round >= JmhRounds.MIN_ROUNDS && !Instant.now().isBefore(end);
       if (late || !rounds.needMore(margins)) {
-        JmhRounds all = rounds;
-        if (all.repeatsSettled()) {
-          settings
-              .runner()
-              .say(
-                  "to repeat only the undecided benchmarks, add \"$JMH_PATTERN\" to JMH's"
-                      + " arguments");
-        }
-        return gate -> gate.judge(all);
+        return finished(rounds);
       }
       rounds = rounds.settle(margins);
     }
+  }
+
+  private Measured finished(JmhRounds rounds) {
+    if (rounds.repeatsSettled()) {
+      settings
+          .runner()
+          .say("to repeat only the undecided benchmarks, add \"$JMH_PATTERN\" to JMH's arguments");
+    }
+    String advice =
+        rounds.base().size() < JmhRounds.MAX_ROUNDS
+            ? "the time was over before the verdict was clear; raise MINUTES"
+            : "all %s rounds were too noisy; give JMH a longer warm-up and more iterations"
+                .formatted(JmhRounds.MAX_ROUNDS);
+    return gate -> {
+      Judgement found = gate.judge(rounds);
+      return found.exitCode() == ExitCode.INCONCLUSIVE
+          ? found.with(found.result().withNote(advice))
+          : found;
+    };
   }
 
   @Override
@@ -88,6 +100,7 @@ final class JmhSuite implements Subject {
   /** JMH's file holds all arguments of the JVM, so it stays out of the job's results. */
   private StoredRun run(String side, Path directory, String pattern)
       throws IOException, InterruptedException {
+    settings.runner().step("Round %s, the %s".formatted(seen.size() / 2 + 1, side));
     Path file = workspace.scratch().resolve(side + "-" + seen.size() + ".json");
     Map<String, String> variables = new HashMap<>(workspace.variables());
     variables.putAll(BuildTrees.toolchain());

@@ -125,7 +125,7 @@ final class JobReport {
     Terminal terminal = runner.terminal();
     runner.step("The verdict");
     for (Comparison comparison : result.comparisons()) {
-      terminal.out().println(ComparisonTable.document(comparison, false).render(terminal.style()));
+      terminal.out().println(ComparisonTable.document(comparison, true).render(terminal.style()));
     }
     if (result.problem() != null) {
       terminal.out().println(result.outcome() + ": " + result.problem());

@@ -48,10 +48,12 @@ class JmhSuiteTest {
         List.of(6, 40, 3),
         Stream.of("70", "100", "30").map(it -> Collections.frequency(measured, it)).toList());
     assertTrue(team.summary().contains("| SAME | B.m1 "), team.summary());
+    assertFalse(team.summary().contains("MINUTES"));
 
     team.settings.put("MINUTES", "0");
     assertEquals(3, team.job("pull-request", "HEAD^1"));
     assertEquals(6, team.read("places").lines().count());
+    assertTrue(team.summary().contains("raise MINUTES"), team.summary());
   }
 
   @Test

@@ -115,7 +115,8 @@ final class Team {
     String branch = source.git("branch", "--show-current");
     source.git(
         "clone", "--quiet", "--depth=1", "-b", branch, "file://" + folder + "/origin", "" + place);
-    return clone = new TestRepository(place);
+    clone = new TestRepository(place);
+    return clone;
   }
 
   /** Runs a job in a new clone, which it must leave as it was, and returns its exit code. */

@@ -74,16 +74,11 @@ public record Effect(
 
   /** Returns whether the estimate is a loss beyond the margin. */
   public boolean exceedsMargin() {
-    return worse() && isBeyondMargin();
+    return worse() && margins() > 1;
   }
 
-  /** Returns whether the estimate is a gain beyond the margin. */
-  boolean gainsBeyondMargin() {
-    return !worse() && isBeyondMargin();
-  }
-
-  private boolean isBeyondMargin() {
-    return effectPercent != null
-        && Math.abs(Math.log1p(effectPercent / 100)) > Math.log1p(marginPercent / 100);
+  /** Returns the size of the estimate, in either direction, as a multiple of the margin. */
+  double margins() {
+    return Math.abs(Math.log1p(effectPercent / 100)) / Math.log1p(marginPercent / 100);
   }
 }

@@ -36,8 +36,6 @@ public final class JmhComparison {
   /** With JMH's defaults, this is over half an hour for each benchmark. */
   private static final int MAX_ADVISED_FORKS = 20;
 
-  private static final ToIntFunction<Point> IN_ALL = _ -> Integer.MAX_VALUE;
-
   private final JmhForks base;
   private final JmhForks candidate;
   private final Margins margins;
@@ -59,7 +57,7 @@ public final class JmhComparison {
 
   /** Compares runs, each side oldest first. Copies of a file count once. */
   public static Comparison of(List<StoredRun> base, List<StoredRun> candidate, Margins margins) {
-    return of(base, candidate, margins, Rules.STANDARD.confidence(), IN_ALL);
+    return of(base, candidate, margins, Rules.STANDARD.confidence(), _ -> Integer.MAX_VALUE);
   }
 
   /**
@@ -89,7 +87,8 @@ public final class JmhComparison {
   /** Shows the effect of a change of environment, without a verdict. */
   public static Comparison across(
       List<StoredRun> base, List<StoredRun> candidate, Margins margins) {
-    return new JmhComparison(base, candidate, margins, Rules.STANDARD.confidence(), IN_ALL)
+    return new JmhComparison(
+            base, candidate, margins, Rules.STANDARD.confidence(), _ -> Integer.MAX_VALUE)
         .comparison(
             Design.ENVIRONMENTS,
             "environments are compared: differences are attributed to the environment, not a"

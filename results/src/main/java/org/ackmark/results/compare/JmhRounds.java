@@ -50,6 +50,8 @@ public record JmhRounds(
   /** No later round corrects a benchmark that was settled by luck, so that takes more evidence. */
   private static final double LAST_LOOK = 0.9995;
 
+  private static final double SMALL_LOSS = 1.0 / 3; // of the margin
+
   public JmhRounds {
     base = List.copyOf(base);
     candidate = List.copyOf(candidate);
@@ -125,10 +127,14 @@ public record JmhRounds(
     return new JmhRounds(baseCommit, candidateCommit, base, candidate, all);
   }
 
-  /** A likely gain is measured on, because only a proven one moves the accepted commit. */
+  /**
+   * A likely gain is measured on, because only a proven one moves the accepted commit. So is a
+   * likely loss, whose interval may be narrow by luck.
+   */
   private static boolean isClear(Effect effect) {
     return effect.outcome() == Outcome.IMPROVED
-        || (effect.outcome() == Outcome.SAME && !effect.gainsBeyondMargin());
+        || (effect.outcome() == Outcome.SAME
+            && effect.margins() < (effect.worse() ? SMALL_LOSS : 1));
   }
 
   /** Returns the full names of the methods that the next round must measure; empty for all. */

@@ -55,14 +55,17 @@ class JmhRoundsTest {
     assertTrue(factor != 1 || 2 * settling.forks < whole.forks, settling + " against " + whole);
   }
 
-  /** Three rounds pass this benchmark with a confidence of 99.6 %, as a lucky slow one might. */
+  /**
+   * Three rounds pass each of these with a confidence of 99.6 %, as they might a lucky slow one.
+   */
   @ParameterizedTest
-  @CsvSource({"1.5, 2", "0.5, 1"})
-  void shouldNotSettleABenchmarkThatHasOnlyJustPassed(double spread, int open) {
+  @CsvSource({"1.5, 0.01, 2", "0.5, 0.01, 1", "0.1, 5, 2"})
+  void shouldNotSettleABenchmarkThatHasOnlyJustPassed(double spread, double loss, int open) {
     JmhRounds rounds = JmhRounds.of(null, null);
     for (int round = 0; round < JmhRounds.MIN_ROUNDS; round++) {
       rounds =
-          rounds.plus(beside(100 + spread * round, round), beside(100.01 + spread * round, round));
+          rounds.plus(
+              beside(100 + spread * round, round), beside(100 + loss + spread * round, round));
     }
     assertEquals(open, rounds.settle(MARGINS).unsettled().size());
   }
