@@ -18,8 +18,8 @@ SOURCE = """package example;
 import java.nio.file.*;
 import org.openjdk.jmh.annotations.*;
 @State(Scope.Benchmark) @BenchmarkMode(Mode.AverageTime)
-@Warmup(iterations = 1, time = 100, timeUnit = java.util.concurrent.TimeUnit.MILLISECONDS)
-@Measurement(iterations = 1, time = 300, timeUnit = java.util.concurrent.TimeUnit.MILLISECONDS)
+@Warmup(iterations = 1, time = 20, timeUnit = java.util.concurrent.TimeUnit.MILLISECONDS)
+@Measurement(iterations = 1, time = 150, timeUnit = java.util.concurrent.TimeUnit.MILLISECONDS)
 public class Work {
   @State(Scope.Benchmark) public static class Noise {
     double factor;

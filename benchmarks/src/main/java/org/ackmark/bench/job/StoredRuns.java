@@ -14,6 +14,7 @@ import org.ackmark.bench.analysis.Judgement;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.DirectoryTrees;
+import org.ackmark.results.baseline.BaselineStore;
 import org.ackmark.results.text.Shell;
 
 /**
@@ -27,14 +28,6 @@ record StoredRuns(Settings settings, Candidate candidate, Optional<BaselineBranc
   private static final String NEW = "-new";
   private static final String FAILED = "-failed-night";
   private static final String COMMIT = "commit";
-  private static final List<String> NEEDED_TO_ACCEPT =
-      List.of(
-          "run.json",
-          "environment.json",
-          "doctor.json",
-          "probe.json",
-          "observations.jsonl",
-          "sustained.json");
 
   @Override
   public void init() throws IOException, InterruptedException {
@@ -104,7 +97,7 @@ record StoredRuns(Settings settings, Candidate candidate, Optional<BaselineBranc
     Path part = beside(kept, ".part");
     DirectoryTrees.delete(part);
     Files.createDirectory(part);
-    for (String name : NEEDED_TO_ACCEPT) {
+    for (String name : BaselineStore.COPIED) {
       if (Files.exists(run().resolve(name))) {
         Files.copy(run().resolve(name), part.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
       }

@@ -45,7 +45,8 @@ import org.ackmark.results.json.Redactor;
  * byte for each run of the same time that was promoted before it. See also {@link AcceptedFile}.
  */
 public final class BaselineStore implements Baselines {
-  private static final List<String> COPIED =
+  /** The files of a run that a baseline keeps. */
+  public static final List<String> COPIED =
       List.of(
           "run.json",
           "environment.json",

@@ -49,6 +49,7 @@ public final class JmhFile {
   public static Path write(Path file, ObjectNode... results) {
     try {
       Files.createDirectories(file.getParent());
+      Files.deleteIfExists(file); // ext4 writes a truncated file to the disk when it is closed
       return Files.writeString(file, List.of(results).toString());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
