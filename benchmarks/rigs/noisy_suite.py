@@ -62,7 +62,7 @@ def main() -> int:
         git(project, "init", "-qb", "main")
         git(project, "add", ".")
         git(project, "commit", "-qm", "The suite")
-        for percent in (0, 20):
+        for percent in (0, 25):
             print(f"The noisy benchmark takes {percent} % longer.", flush=True)
             source.write_text(SOURCE % (5e6 * (1 + percent / 100), QUIET))
             first, second = (job(it, project, Path(scratch, f"forks-{percent}-{n}")) for n, it in enumerate(homes))
