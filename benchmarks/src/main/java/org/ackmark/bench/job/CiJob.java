@@ -29,7 +29,7 @@ public final class CiJob {
 
   private static final String HELP =
       """
-      Usage: ackmark-ci pull-request BASE   compare the checkout with where it left BASE
+      Usage: ackmark-ci pull-request BASE   compare the checkout with its merge base
              ackmark-ci init                start the baseline
              ackmark-ci nightly             compare the checkout with the baseline
              ackmark-ci accept [COMMIT]     make the speed of COMMIT the reference

@@ -70,7 +70,7 @@ final class JmhSuite implements Subject {
     String advice =
         rounds.base().size() < JmhRounds.MAX_ROUNDS
             ? "the time was over before the verdict was clear; raise MINUTES"
-            : "all %s rounds were too noisy; give JMH a longer warm-up and more iterations"
+            : "all %s rounds were too noisy; give JMH more forks, or longer iterations"
                 .formatted(JmhRounds.MAX_ROUNDS);
     return gate -> {
       Judgement found = gate.judge(rounds);
