@@ -139,6 +139,10 @@ final class Family {
       return samples + (e.samples() == 1 ? " is" : " are") + " too few for a confidence interval";
     }
 
+    double best = Math.min(loss(e, e.interval().low()), loss(e, e.interval().high()));
+    if (best > 0 && loss(e, e.center()) > e.margin().log()) { // a wider margin would hide it
+      return "it is worse, probably by more than the margin";
+    }
     double worst = Math.max(loss(e, e.interval().low()), loss(e, e.interval().high()));
     return String.format(
         Locale.ROOT,

@@ -70,6 +70,22 @@ class JmhRoundsTest {
     assertEquals(open, rounds.settle(MARGINS).unsettled().size());
   }
 
+  @ParameterizedTest
+  @CsvSource({"16, false", "1, true"})
+  void shouldNotAdviseAMarginThatHidesALikelyRegression(double loss, boolean advised) {
+    JmhRounds rounds = JmhRounds.of(null, null);
+    for (int round = 0; round < JmhRounds.MIN_ROUNDS; round++) {
+      double time = 96 + 4 * round;
+      rounds =
+          rounds.plus(
+              file(JmhFile.result("get", "avgt", "us/op", time)),
+              file(JmhFile.result("get", "avgt", "us/op", time + loss)));
+    }
+    Effect effect = rounds.compared(MARGINS).judged().getFirst();
+    assertEquals(Outcome.INCONCLUSIVE, effect.outcome());
+    assertEquals(advised, effect.note().contains("would pass"), effect::note);
+  }
+
   private StoredRun beside(double time, int round) {
     return file(
         JmhFile.result("quiet", "avgt", "us/op", 100 + round / 100.0),
