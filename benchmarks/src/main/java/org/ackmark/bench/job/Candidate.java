@@ -62,7 +62,7 @@ record Candidate(
   Repository git() {
     return repository.orElseThrow(() ->
         new UsageException(
-            "this directory is in no Git repository with a commit; start the job in a clone"));
+            "git finds no commit in this directory; install git, and start the job in a clone"));
   }
 
   /** Returns why this is not known to be the main branch; empty if it is. */

@@ -17,6 +17,7 @@ import org.ackmark.bench.analysis.Judgement;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildTrees;
+import org.ackmark.results.ResultsException;
 import org.ackmark.results.compare.JmhRounds;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.files.StoredRun;
@@ -114,7 +115,7 @@ final class JmhSuite implements Subject {
       throw new UsageException(
           "the command of the benchmarks wrote no results; add: -rf json -rff \"$JMH_JSON\"");
     }
-    StoredRun results = StoredRun.inPlace(file);
+    StoredRun results = read(file);
     if (!seen.add(results.identity())) {
       throw new UsageException(
           "the command of the benchmarks gave the results of an earlier run again; with Gradle, run"
@@ -123,6 +124,17 @@ final class JmhSuite implements Subject {
     removeOriginals(file, directory);
     Files.delete(file);
     return results;
+  }
+
+  private static StoredRun read(Path file) {
+    try {
+      return StoredRun.inPlace(file);
+    } catch (ResultsException e) {
+      throw new UsageException(
+          "the command of the benchmarks wrote a file without results of JMH; see the job's log,"
+              + " and use -rf json",
+          e);
+    }
   }
 
   /** While the file that the command has copied exists, a build tool finds its task up to date. */

@@ -59,7 +59,7 @@ final class JobReport {
             directory.resolve(name) + " is not from this job; set OUT to a directory of its own");
       }
     }
-    Files.writeString(directory.resolve(MARKER), "");
+    DurableFile.replace(directory.resolve(MARKER), "");
     for (String name : FILES) {
       DirectoryTrees.delete(directory.resolve(name));
     }

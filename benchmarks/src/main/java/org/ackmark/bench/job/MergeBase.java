@@ -82,7 +82,9 @@ record MergeBase(Remote origin) {
               .say("origin can't be reached, so the clone's %s is used".formatted(name)));
       return local.orElseThrow(() ->
           new UsageException(
-              "there is no commit %s, neither here nor in origin".formatted(name), e));
+              "the clone has no commit %s, and can't fetch it; check the name, and the access to origin"
+                  .formatted(name),
+              e));
     }
   }
 

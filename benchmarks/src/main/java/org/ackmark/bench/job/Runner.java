@@ -118,8 +118,12 @@ record Runner(
     };
   }
 
-  private static Process holding(Path folder, String how) throws IOException {
+  private static Process holding(Path folder, String how) {
     String path = folder.toAbsolutePath().toString();
-    return new ProcessBuilder("flock", how, path, "sh", "-c", "echo; exec cat").start();
+    try {
+      return new ProcessBuilder("flock", how, path, "sh", "-c", "echo; exec cat").start();
+    } catch (IOException e) {
+      throw new UsageException("the job needs the program flock; install util-linux", e);
+    }
   }
 }

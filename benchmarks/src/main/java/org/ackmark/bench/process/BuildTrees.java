@@ -72,7 +72,12 @@ public final class BuildTrees implements AutoCloseable {
   /** Copies the working tree to a new directory, and returns it. See {@link Repository#copy}. */
   public Path copy(Repository repository) throws IOException {
     Path tree = newTree(repository);
-    repository.copy(tree);
+    try {
+      repository.copy(tree);
+    } catch (ToolException e) {
+      throw new UsageException(
+          "the checkout can't be copied: " + e.lastLine().orElse(e.getMessage()), e);
+    }
     return tree;
   }
 

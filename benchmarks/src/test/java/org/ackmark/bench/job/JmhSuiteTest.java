@@ -100,6 +100,14 @@ class JmhSuiteTest {
     assertEquals(code == 2, team.summary().contains("--rerun"), team.summary());
   }
 
+  @ParameterizedTest
+  @CsvSource({"[]", "hello"})
+  void shouldNotPassAFileWithoutResults(String text) throws IOException {
+    team.settings.put("JMH", "echo '" + text + "' >\"$JMH_JSON\"");
+    assertEquals(2, change("100", "100"));
+    assertTrue(team.summary().contains("without results of JMH"), team.summary());
+  }
+
   @Test
   void shouldNotPassBenchmarksThatWroteNothing() throws IOException {
     team.settings.put("JMH", "true");
