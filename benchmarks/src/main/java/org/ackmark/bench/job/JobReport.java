@@ -115,7 +115,10 @@ final class JobReport {
     if (out != null) {
       DurableFile.replace(out.resolve(SUMMARY), summary());
     }
-    runner.variable("GITHUB_STEP_SUMMARY").ifPresent(this::appendSummary);
+    runner
+        .variable("GITHUB_STEP_SUMMARY")
+        .filter(_ -> !summary().isEmpty())
+        .ifPresent(this::appendSummary);
     return failure
         .map(JobFailure::code)
         .orElseGet(() -> judgement == null ? 0 : judgement.exitCode().code());

@@ -60,6 +60,7 @@ class AcceptedCommitTest {
     team.push("101\n50");
     assertEquals(0, team.job("init"));
     assertTrue(team.read("log").contains("ackmark-ci accept"));
+    assertFalse(Files.exists(team.folder.resolve("summary")), "init has no verdict");
     assertEquals(0, team.job("nightly"));
     assertFalse(team.summary().contains("git push"));
     String slow = team.push("150\n50");
