@@ -126,10 +126,11 @@ final class JmhSuite implements Subject {
     return results;
   }
 
-  private static StoredRun read(Path file) {
+  private StoredRun read(Path file) {
     try {
       return StoredRun.inPlace(file);
     } catch (ResultsException e) {
+      settings.runner().say(e.getMessage()); // not in the summary, because it may quote the file
       throw new UsageException(
           "the command of the benchmarks wrote a file without results of JMH; see the job's log,"
               + " and use -rf json",

@@ -101,11 +101,12 @@ class JmhSuiteTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"[]", "hello"})
-  void shouldNotPassAFileWithoutResults(String text) throws IOException {
+  @CsvSource({"[], holds no benchmark", "hello, not JSON"})
+  void shouldNotPassAFileWithoutResults(String text, String cause) throws IOException {
     team.settings.put("JMH", "echo '" + text + "' >\"$JMH_JSON\"");
     assertEquals(2, change("100", "100"));
     assertTrue(team.summary().contains("without results of JMH"), team.summary());
+    assertTrue(team.read("log").contains(cause), team.read("log"));
   }
 
   @Test
