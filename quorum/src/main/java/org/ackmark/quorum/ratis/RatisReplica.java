@@ -162,11 +162,6 @@ public final class RatisReplica implements AutoCloseable {
     LeadershipTransfer.to(division(), timeout);
   }
 
-  /** The last log entry that is applied to the state; includes Ratis' own entries. */
-  public long appliedIndex() {
-    return division().getInfo().getLastAppliedIndex();
-  }
-
   /** The last log entry in the newest snapshot; 0 when there is none. */
   public long snapshotIndex() {
     var snapshot = machine.getLatestSnapshot();
