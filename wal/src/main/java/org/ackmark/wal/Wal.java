@@ -325,7 +325,9 @@ public interface Wal extends AutoCloseable {
   /**
    * Syncs all appended records, writes and syncs a clean-shutdown marker (seal), completes every
    * listener and releases the files. On a failed log it only completes the listeners and releases
-   * the files. Idempotent.
+   * the files.
+   *
+   * <p>A second call, as from a shutdown hook, waits for the first, and throws if that has failed.
    *
    * <p>As soon as this call begins, every new append, await, replay and truncation is refused with
    * a {@link WalClosedException}, even on a failed log and for records that are durable. Watermarks

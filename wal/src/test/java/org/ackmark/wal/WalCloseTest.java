@@ -210,7 +210,7 @@ class WalCloseTest {
     assertTrue(failure == null || failure instanceof WalFailedException, () -> "" + failure);
     assertEquals(1, notified.size());
     assertInstanceOf(WalFailedException.class, notified.getFirst());
-    wal.close();
+    assertEquals(failure == null, Harness.closing(wal).failure() == null, "the same outcome");
     assertThrows(WalClosedException.class, () -> wal.commit(5));
     disk.faults().clear();
     try (Wal reopened = Wal.open(disk, Harness.small(variant))) {

@@ -219,20 +219,22 @@ final class Completions {
     parking.signal();
   }
 
-  /** Calls every pending listener, also those whose level was not reached, and ends the thread. */
+  /** Makes the thread call every pending listener, even below its level, and then end. */
   void close() {
-    Thread running;
     synchronized (this) {
       closed = true;
-      running = thread;
-      if (running == null) { // it will not start, so a listener accepted now would never be called
+      if (thread == null) { // it will not start, so a listener accepted now would never be called
         listeners.close();
         brief.close();
       }
     }
     parking.signal();
-    if (running != null && running != Thread.currentThread()) {
-      Joining.uninterruptibly(running);
+  }
+
+  /** After {@link #close}, blocks until the last listener has returned, unless a listener calls. */
+  void awaitEnd() {
+    if (closed && thread != null && !isCurrent()) {
+      Joining.uninterruptibly(thread);
     }
   }
 }

@@ -190,6 +190,7 @@ public final class MemoryLog implements Wal, Watermarks {
     }
   }
 
+  /** {@inheritDoc} Nothing is synced, so every call can take every step. */
   @Override
   public void close() {
     progress.completions().requireMayWait("close");
@@ -198,5 +199,6 @@ public final class MemoryLog implements Wal, Watermarks {
       ring.free();
     }
     progress.completions().close();
+    progress.completions().awaitEnd();
   }
 }

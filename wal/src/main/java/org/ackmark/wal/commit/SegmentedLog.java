@@ -43,9 +43,7 @@ public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
   private final Truncations truncations;
   private final Reads reads;
   private final Recovery.Cut recoveryCut;
-
-  private final Object closing = new Object();
-  private boolean closed; // guarded by closing; false again if an error has ended the closing
+  private final Closing closing = Closing.of(this::closeFromNowOn);
 
   private SegmentedLog(Disk disk, WalOptions options, Closeable lock, Recovery.Opened opened) {
     Recovery.Recovered recovered = opened.recovered();
@@ -320,22 +318,21 @@ public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
 
   @Override
   public void close() throws IOException {
-    synchronized (closing) {
-      if (closed) {
-        return;
-      }
-      progress.completions().requireMayWait("close");
-      replays.requireOutside("close");
-      closed = true;
+    progress.completions().requireMayWait("close");
+    replays.requireOutside("close");
+    try {
+      closing.close();
+    } finally {
+      progress.completions().awaitEnd(); // not among the steps, for which a listener may be waiting
     }
+  }
+
+  private void closeFromNowOn() throws IOException {
     try {
       progress.beginClosing(closedMessage);
       closeThoughHeapIsFull();
-    } catch (Error e) {
-      progress.fault.thrown = e;
-      synchronized (closing) {
-        closed = false; // every step can be repeated
-      }
+    } catch (RuntimeException | Error e) {
+      progress.fault.thrown = e; // every step can be repeated, but a sync would prove nothing
       throw e;
     }
   }

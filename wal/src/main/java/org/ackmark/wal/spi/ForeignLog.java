@@ -54,6 +54,7 @@ public interface ForeignLog extends AutoCloseable {
     return -1;
   }
 
+  /** Returns normally only if every appended record has the log's guarantee and it is closed. */
   @Override
   void close() throws IOException;
 }

@@ -11,6 +11,7 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;
+import org.ackmark.wal.commit.Closing;
 
 /**
  * Adapts a third-party log ({@link ForeignLog}) to the {@link Wal} interface for benchmarks. The
@@ -27,6 +28,7 @@ public final class ForeignWal implements Wal {
   private final Level level;
   private final CountingLog log;
   private final long openedToken;
+  private final Closing closing;
   private final ExecutorService waiters = Executors.newVirtualThreadPerTaskExecutor();
   private volatile boolean renumbered; // the first record of a replay may not be that of LSN 1
 
@@ -36,6 +38,7 @@ public final class ForeignWal implements Wal {
     this.level = provider.guarantee() == Guarantee.POWER_LOSS ? Level.SYNCED : Level.WRITTEN;
     this.log = log instanceof CountingLog counting ? counting : new CountedLog(log);
     this.openedToken = this.log.appendedToken();
+    this.closing = Closing.ofForeign(log::close);
     boolean knownEmpty = log instanceof CountingLog && openedToken == 0;
     this.renumbered = provider.removesRecords() && !knownEmpty;
   }
@@ -176,9 +179,13 @@ public final class ForeignWal implements Wal {
     return new WalCounters(appends, 0, 0, Math.max(0, log.syncs()), 0);
   }
 
+  /**
+   * {@inheritDoc} What is synced is up to the third-party log. Several calls behave as those of
+   * {@link GroupedLog#close} do.
+   */
   @Override
   public void close() throws IOException {
     waiters.close();
-    log.close();
+    closing.close();
   }
 }

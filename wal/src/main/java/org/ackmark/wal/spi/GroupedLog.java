@@ -78,8 +78,9 @@ public final class GroupedLog implements AckTrackingLog {
     }
 
     /**
-     * Ends all writing; called again only if it has thrown. Unlike {@link #write}, it runs without
-     * this object's monitor, so it may wait for a thread that needs the monitor.
+     * Ends all writing. It is called again only if it has thrown, and must then throw again unless
+     * it can still make up for what has failed. Unlike {@link #write}, it runs without this
+     * object's monitor, so it may wait for a thread that needs the monitor.
      */
     @Override
     void close() throws IOException;
@@ -335,10 +336,11 @@ public final class GroupedLog implements AckTrackingLog {
   }
 
   /**
-   * {@inheritDoc} If the store's {@code close} throws, the next call tries again. A concurrent call
-   * waits for the first. It gives up and returns if the store's {@code close} has been waiting for
-   * another thread for 5 s, because that thread may be the caller.
+   * {@inheritDoc} If the store's {@code close} throws, a later call tries again. A concurrent call
+   * waits for the first, and fails with it.
    *
+   * @throws IOException also when a concurrent call gives up: the store's {@code close} has been
+   *     waiting for another thread for 5 s, and that thread may be the caller
    * @throws IllegalStateException when a listener or a replay's visitor calls it
    */
   @Override

@@ -101,7 +101,10 @@ public interface KeyValue extends AutoCloseable {
     return writeAsync(Batch.put(key, value));
   }
 
-  /** Closes the store and releases its resources. Later calls fail. Idempotent. */
+  /**
+   * Closes the store and releases its resources. Later reads and writes fail. Any call, also a
+   * second or a concurrent one, blocks until the store is synced and closed, or throws.
+   */
   @Override
   void close() throws IOException;
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Guarantee;
@@ -49,7 +48,7 @@ public final class LogStore implements KeyValue {
   private final boolean readOnly;
   private final Optional<Housekeeper> housekeeper;
   private final StoreRecovery recovery;
-  private final AtomicBoolean closed = new AtomicBoolean();
+  private volatile boolean closed;
 
   private LogStore(
       Wal log,
@@ -183,7 +182,7 @@ public final class LogStore implements KeyValue {
   }
 
   StoreState visible() throws IOException {
-    if (closed.get()) {
+    if (closed) {
       throw new WalClosedException("the store is closed");
     }
     return queue.visible();
@@ -384,23 +383,20 @@ public final class LogStore implements KeyValue {
 
   /**
    * Waits for a snapshot in progress, then closes the log. That syncs every appended record and
-   * completes every waiting write. A second call does nothing, unless the first one threw an {@link
-   * Error}.
+   * completes every waiting write. Every call, also a second or a concurrent one, returns normally
+   * only when the log is synced and closed; see {@link Wal#close}.
    */
   @Override
   public void close() throws IOException {
-    if (closed.compareAndSet(false, true)) {
-      closeAll();
-    }
-  }
-
-  private void closeAll() throws IOException {
+    // Every call takes every step, and the log decides who waits: only it knows its own threads.
+    boolean wasClosed = closed;
+    closed = true;
+    housekeeper.ifPresent(Housekeeper::close);
+    snapshots.close();
     try {
-      housekeeper.ifPresent(Housekeeper::close);
-      snapshots.close();
       log.close();
-    } catch (IllegalStateException | Error e) {
-      closed.set(false); // the log may still hold the directory
+    } catch (IllegalStateException e) {
+      closed = wasClosed; // the log refuses this thread
       throw e;
     }
   }

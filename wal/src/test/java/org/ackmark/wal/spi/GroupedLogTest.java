@@ -235,7 +235,7 @@ class GroupedLogTest {
     GroupedLog log = new GroupedLog(closing);
     FutureTask<?> other =
         new FutureTask<>(() -> {
-          log.close();
+          assertThrows(IOException.class, log::close, "it gives up, and nothing is closed yet");
           return assertThrows(IOException.class, () -> log.replay((_, _) -> {}));
         });
     closing.step =
