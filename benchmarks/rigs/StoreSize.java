@@ -67,7 +67,7 @@ void write(Path directory, int keys, int overwrites, long emptyBytes) throws Exc
 
 LogStore open(Path directory) throws IOException {
   LogOpener log = LogOpener.of(WalOptions.of(Variant.GROUP));
-  return LogStore.open(new PosixDisk(directory), log, StoreOptions.DEFAULTS);
+  return LogStore.open(new PosixDisk(directory), log, StoreOptions.MANUAL);
 }
 
 Bytes key(long n) {

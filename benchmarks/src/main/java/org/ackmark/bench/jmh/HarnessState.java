@@ -79,7 +79,7 @@ class HarnessState {
             rules.scenario().shards(),
             (long) assignment.keys() * assignment.log().recordBytes(),
             rules.roomRecords());
-    StoreOptions options = snapshots ? bounded : StoreOptions.DEFAULTS;
+    StoreOptions options = snapshots ? bounded : StoreOptions.MANUAL;
     Trial.Opener opener =
         log -> store ? OpenedLog.store(log, disks, options) : OpenedLog.log(log, disks);
     if (rules.roomRecords() > 0) {

@@ -171,7 +171,7 @@ final class CheckCommand extends AckmarkCommand {
     if (changes == 0) {
       try (Replicas replicas =
               new Replicas(asked, options, folder, PosixDisk::new, places.hosts().orElse(null));
-          KeyValue store = replicas.store(StoreOptions.DEFAULTS)) {
+          KeyValue store = replicas.store(StoreOptions.MANUAL)) {
         return history(asked, workload, store);
       }
     }

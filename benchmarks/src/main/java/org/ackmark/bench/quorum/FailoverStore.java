@@ -158,7 +158,7 @@ public final class FailoverStore implements KeyValue {
               replica.set(own);
               nodes.network().join(node, own);
             });
-    LogStore store = LogStore.open(nodes.disk(node), opener, StoreOptions.DEFAULTS);
+    LogStore store = LogStore.open(nodes.disk(node), opener, StoreOptions.MANUAL);
     return new Lead(node, replica.get(), store);
   }
 

@@ -45,7 +45,7 @@ public record OpenedLog(
   /** Opens a bare log, or a store that takes snapshots only on request. */
   public static OpenedLog of(MeasuredLog measured, Disks disks, boolean store)
       throws IOException, InterruptedException {
-    return store ? store(measured, disks, StoreOptions.DEFAULTS) : log(measured, disks);
+    return store ? store(measured, disks, StoreOptions.MANUAL) : log(measured, disks);
   }
 
   /** Opens a log. Starts its replicas where they belong; closing the result ends them. */

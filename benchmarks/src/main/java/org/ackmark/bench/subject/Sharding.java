@@ -74,7 +74,7 @@ public record Sharding(int shards, long recordBytes, Set<String> fixed) {
   public static StoreOptions boundedStore(int shards, long storedBytes, long roomRecords) {
     return shards == 1
         ? StoreOptions.BOUNDED
-        : StoreOptions.DEFAULTS
+        : StoreOptions.MANUAL
             .withSnapshotEveryBytes(Math.max(SHARED_BYTES, storedBytes) / shards)
             .withSnapshotEveryRecords(roomRecords / shards);
   }

@@ -52,7 +52,7 @@ record ShortRun(String command, Set<Feature> features) {
       record Stores(String settings, String differences) implements StoreProvider {
         public ForeignStore open(Path folder) throws IOException {
           LogOpener log = LogOpener.of(WalOptions.of(Variant.GROUP).withSegmentBytes(1 << 20));
-          return new Store(LogStore.open(new PosixDisk(folder), log, StoreOptions.DEFAULTS));
+          return new Store(LogStore.open(new PosixDisk(folder), log, StoreOptions.MANUAL));
         }
       }
 

@@ -132,7 +132,7 @@ final class Fleet implements AutoCloseable {
   private KeyValue registers(Quorum quorum) throws Exception {
     open(ReplicaConfig.Role.REGISTERS);
     LogStore copy =
-        LogStore.open(disk(), LogOpener.of(SMALL), StoreOptions.DEFAULTS.withLevel(Level.SYNCED));
+        LogStore.open(disk(), LogOpener.of(SMALL), StoreOptions.MANUAL.withLevel(Level.SYNCED));
     opened.add(copy);
     nodes.serve(new RegisterReplica(copy));
     return kept(coordinator(1, quorum, timeout));
@@ -170,7 +170,7 @@ final class Fleet implements AutoCloseable {
             Workers.threads(by.here().name()),
             LogOptions.DEFAULTS.withTimes(timeout, LogOptions.DEFAULTS.retry()));
     LogOpener leader = QuorumWal.opener(cluster, LogOpener.of(SMALL), true, by::serve);
-    return kept(LogStore.open(disk, leader, StoreOptions.DEFAULTS));
+    return kept(LogStore.open(disk, leader, StoreOptions.MANUAL));
   }
 
   /**
@@ -196,7 +196,7 @@ final class Fleet implements AutoCloseable {
   KeyValue followersCopy() throws IOException {
     loseWhatIsHere();
     Path kept = folder.path().resolve(BYZANTIUM.name()).resolve(SESSION);
-    return kept(LogStore.open(new PosixDisk(kept), LogOpener.of(SMALL), StoreOptions.DEFAULTS));
+    return kept(LogStore.open(new PosixDisk(kept), LogOpener.of(SMALL), StoreOptions.MANUAL));
   }
 
   private void loseWhatIsHere() {

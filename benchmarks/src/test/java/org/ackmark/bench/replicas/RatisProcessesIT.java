@@ -66,7 +66,7 @@ class RatisProcessesIT {
   void shouldCountTheSyncsOfEveryProcess() throws Exception {
     try (DiskFolder folder = new DiskFolder();
         Replicas replicas = replicas(folder, Fault.NONE, RatisReads.DEFAULT);
-        KeyValue store = replicas.store(StoreOptions.DEFAULTS)) {
+        KeyValue store = replicas.store(StoreOptions.MANUAL)) {
       awaitLeader(store);
       WalCounters before = replicas.counters();
       for (int i = 0; i < PUTS; i++) {
@@ -85,7 +85,7 @@ class RatisProcessesIT {
     RecordedClients clients = new RecordedClients(4, 3, Long.MAX_VALUE, 50, SEED);
     try (DiskFolder folder = new DiskFolder();
         Replicas replicas = replicas(folder, Fault.BACK, RatisReads.LINEARIZABLE);
-        KeyValue store = replicas.store(StoreOptions.DEFAULTS)) {
+        KeyValue store = replicas.store(StoreOptions.MANUAL)) {
       awaitLeader(store);
       Outage outage = replicas.outage(MEASURED_NS).orElseThrow();
       History history;

@@ -63,7 +63,7 @@ final class OneWrite implements AutoCloseable {
           LogStore.open(
               host.disk("data"),
               host.logs(WalOptions.of(level == Level.SYNCED ? Variant.SYNC : Variant.BUFFERED)),
-              StoreOptions.DEFAULTS.withLevel(level));
+              StoreOptions.MANUAL.withLevel(level));
       return new Boot.Running(new RegisterReplica(store), store::close);
     };
   }

@@ -22,7 +22,7 @@
  * <pre>{@code
  * try (SimCluster cluster = new SimCluster(seed, LinkQuality.steady(Duration.ofMillis(1)).withLossPercent(5))) {
  *   SimNode athens = cluster.add(new NodeId(0, "athens"), host -> {
- *     LogStore store = LogStore.open(host.disk("data"), host.logs(WalOptions.of(Variant.SYNC)), StoreOptions.DEFAULTS);
+ *     LogStore store = LogStore.open(host.disk("data"), host.logs(WalOptions.of(Variant.SYNC)), StoreOptions.MANUAL);
  *     return new Boot.Running(new RegisterReplica(store), store::close);
  *   });
  *   new FaultPlan(cluster, EnumSet.allOf(FaultKind.class), FaultPace.of(Duration.ofMillis(5), Duration.ofMillis(30)), seed).start();

@@ -158,8 +158,7 @@ class CatchUpTest {
   }
 
   private static KeyValue open(SimLogs logs, QuorumWal log) throws IOException {
-    return LogStore.open(
-        logs.host(ATHENS).disk("log"), (disk, known) -> log, StoreOptions.DEFAULTS);
+    return LogStore.open(logs.host(ATHENS).disk("log"), (disk, known) -> log, StoreOptions.MANUAL);
   }
 
   private static void store(SimLogs logs, KeyValue store, String key, String value) {
@@ -197,7 +196,7 @@ class CatchUpTest {
         QuorumWal log = logs.lead(leader);
         try (LogStore found =
             LogStore.open(
-                logs.host(leader).disk("log"), (disk, known) -> log, StoreOptions.DEFAULTS)) {
+                logs.host(leader).disk("log"), (disk, known) -> log, StoreOptions.MANUAL)) {
           assertEquals("1", found.get(Bytes.utf8("first")).orElseThrow().toUtf8());
           assertEquals("2", found.get(Bytes.utf8("last")).orElseThrow().toUtf8());
           assertEquals(62, found.scan(Bytes.EMPTY, Bytes.EMPTY, 1000).size());
@@ -287,8 +286,7 @@ class CatchUpTest {
       logs.node(CYRENE).start();
       QuorumWal log = logs.lead(CYRENE); // all it has is byzantium's snapshot and record
       try (LogStore found =
-          LogStore.open(
-              logs.host(CYRENE).disk("log"), (disk, known) -> log, StoreOptions.DEFAULTS)) {
+          LogStore.open(logs.host(CYRENE).disk("log"), (disk, known) -> log, StoreOptions.MANUAL)) {
         assertEquals(61, found.scan(Bytes.EMPTY, Bytes.EMPTY, 1000).size());
         assertEquals(60, found.recovery().snapshotLsn());
       }

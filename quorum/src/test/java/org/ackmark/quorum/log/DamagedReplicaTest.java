@@ -317,7 +317,7 @@ class DamagedReplicaTest {
         LogStore.open(
             logs.host(leader).disk("log"),
             (_, _) -> log,
-            StoreOptions.DEFAULTS.withLowWaterMark((_, _) -> 1));
+            StoreOptions.MANUAL.withLowWaterMark((_, _) -> 1));
     pause();
     logs.stop(CYRENE);
     put(1);

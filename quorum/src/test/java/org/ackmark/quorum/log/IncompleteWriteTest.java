@@ -34,8 +34,7 @@ class IncompleteWriteTest {
 
   /** A store over that leader's log. */
   private LogStore open(QuorumWal log, NodeId leader) throws IOException {
-    return LogStore.open(
-        logs.host(leader).disk("log"), (disk, known) -> log, StoreOptions.DEFAULTS);
+    return LogStore.open(logs.host(leader).disk("log"), (disk, known) -> log, StoreOptions.MANUAL);
   }
 
   private static CompletableFuture<Boolean> put(LogStore store, String value) {

@@ -83,7 +83,7 @@ class LeadershipTest {
     try (SimLogs logs = new SimLogs(SimLogs.Setup.of(Quorum.majority(3)).withSnapshots())) {
       QuorumWal log = logs.lead(ATHENS);
       LogStore store =
-          LogStore.open(logs.host(ATHENS).disk("log"), (disk, known) -> log, StoreOptions.DEFAULTS);
+          LogStore.open(logs.host(ATHENS).disk("log"), (disk, known) -> log, StoreOptions.MANUAL);
       for (int i = 0; i < 3; i++) {
         logs.cluster.await(store.putAsync(Bytes.utf8("key" + i), Bytes.utf8("value")));
       }

@@ -344,7 +344,7 @@ class LocalLogsTest {
       LocalLogs logs = LocalLogs.ofStore();
       LogOpener leader = logs.opener(disks, copies, Quorum.majority(3), OPTIONS);
       try (Closeable _ = logs;
-          LogStore store = LogStore.open(disks.get(ATHENS), leader, StoreOptions.DEFAULTS)) {
+          LogStore store = LogStore.open(disks.get(ATHENS), leader, StoreOptions.MANUAL)) {
         assertEquals((incarnation - 1) * 300, store.scan(Bytes.EMPTY, Bytes.EMPTY, 10_000).size());
         for (int i = 0; i < 300; i++) {
           store.put(Bytes.utf8(incarnation + ":" + i), Bytes.utf8("v".repeat(100)));

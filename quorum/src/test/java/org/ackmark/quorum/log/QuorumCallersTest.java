@@ -88,7 +88,7 @@ class QuorumCallersTest {
   @Test
   void shouldNotStallWhenAStageWritesWhileAnotherThreadWaitsForRoom() throws Exception {
     LogOpener opener = leader(Workers.onNetwork("athens", loop));
-    try (LogStore store = LogStore.open(new SimDisk("athens"), opener, StoreOptions.DEFAULTS)) {
+    try (LogStore store = LogStore.open(new SimDisk("athens"), opener, StoreOptions.MANUAL)) {
       AtomicBoolean loads = new AtomicBoolean(true);
       CompletableFuture<Throwable> chainEnded = new CompletableFuture<>();
       loop.execute(() -> chain(store, loads, chainEnded));

@@ -112,7 +112,7 @@ class RecordSyncsTest {
             LogStore.open(
                 own,
                 logs.opener(disks, copies(variant), ALL, LogOptions.DEFAULTS),
-                StoreOptions.DEFAULTS)) {
+                StoreOptions.MANUAL)) {
       assertSyncsOfEachReplica(PUTS, logs, () -> putAsync(store));
       assertSyncsOfEachReplica(PUTS, logs, () -> putOnThreads(store, Thread.ofVirtual()));
       assertSyncsOfEachReplica(PUTS, logs, () -> putOnThreads(store, Thread.ofPlatform()));
@@ -122,7 +122,7 @@ class RecordSyncsTest {
   @ParameterizedTest
   @MethodSource("perCommit")
   void shouldNotShareASyncBetweenAsyncPutsWithoutReplicas(Variant variant) throws Exception {
-    try (LogStore store = LogStore.open(own, copies(variant), StoreOptions.DEFAULTS)) {
+    try (LogStore store = LogStore.open(own, copies(variant), StoreOptions.MANUAL)) {
       long before = store.counters().syncs();
       assertEquals(putAsync(store).size(), store.counters().syncs() - before);
     }

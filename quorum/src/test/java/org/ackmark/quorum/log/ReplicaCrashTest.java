@@ -192,7 +192,7 @@ class ReplicaCrashTest {
   /** The file of a store's snapshot that stands for LSNs 1 to 20. */
   static ByteBuffer snapshotOf20() throws Exception {
     SimDisk disk = new SimDisk("leader");
-    try (LogStore store = LogStore.open(disk, LogOpener.of(LOG), StoreOptions.DEFAULTS)) {
+    try (LogStore store = LogStore.open(disk, LogOpener.of(LOG), StoreOptions.MANUAL)) {
       for (int i = 0; i < 20; i++) {
         store.put(Bytes.utf8("key" + i), Bytes.utf8("value" + i));
       }
@@ -240,7 +240,7 @@ class ReplicaCrashTest {
   }
 
   private static void requireStore(SimDisk disk) throws Exception {
-    try (LogStore store = LogStore.open(disk, LogOpener.of(LOG), StoreOptions.DEFAULTS)) {
+    try (LogStore store = LogStore.open(disk, LogOpener.of(LOG), StoreOptions.MANUAL)) {
       assertEquals(20, store.scan(Bytes.EMPTY, Bytes.EMPTY, 100).size());
       assertEquals(20, store.recovery().snapshotLsn());
     }

@@ -57,7 +57,7 @@ class ReplicatedBackupTest {
     logs.settle();
     assertEquals(2, Backup.update(logs.lead(BYZANTIUM), backup));
 
-    try (LogStore opened = LogStore.open(restored(), LogOpener.of(SMALL), StoreOptions.DEFAULTS)) {
+    try (LogStore opened = LogStore.open(restored(), LogOpener.of(SMALL), StoreOptions.MANUAL)) {
       assertEquals(1, opened.recovery().snapshotLsn());
       assertEquals(2, opened.scan(Bytes.EMPTY, Bytes.EMPTY, 9).size());
     }
@@ -119,7 +119,7 @@ class ReplicatedBackupTest {
     NodeId leader = logs.members.get(++terms % 3);
     Wal wrapper = new ForwardingWal(logs.lead(leader)) {};
     LogStore store =
-        LogStore.open(logs.host(leader).disk("log"), (_, _) -> wrapper, StoreOptions.DEFAULTS);
+        LogStore.open(logs.host(leader).disk("log"), (_, _) -> wrapper, StoreOptions.MANUAL);
     logs.cluster.await(store.putAsync(Bytes.utf8("a"), Bytes.utf8("" + terms)));
     store.snapshot();
     logs.settle();

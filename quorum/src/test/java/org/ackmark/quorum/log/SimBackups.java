@@ -87,6 +87,6 @@ final class SimBackups {
   }
 
   private static LogStore open(SimDisk disk, LogOpener opener) throws IOException {
-    return LogStore.open(disk, opener, StoreOptions.DEFAULTS);
+    return LogStore.open(disk, opener, StoreOptions.MANUAL);
   }
 }

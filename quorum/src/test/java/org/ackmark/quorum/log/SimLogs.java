@@ -220,7 +220,7 @@ final class SimLogs implements AutoCloseable {
 
   /** Opens the store of a leader. */
   LogStore store(NodeId leader, QuorumWal log) throws IOException {
-    return LogStore.open(host(leader).disk("log"), (_, _) -> log, StoreOptions.DEFAULTS);
+    return LogStore.open(host(leader).disk("log"), (_, _) -> log, StoreOptions.MANUAL);
   }
 
   SimNode node(NodeId id) {

@@ -54,7 +54,7 @@ class SlowSyncTest {
       logs = LocalLogs.ofStore();
       try {
         LogOpener opener = logs.opener(disks, copies, new Quorum(3, 2, 2, Level.WRITTEN), hasty);
-        store = LogStore.open(disks.get(ATHENS), opener, StoreOptions.DEFAULTS);
+        store = LogStore.open(disks.get(ATHENS), opener, StoreOptions.MANUAL);
       } catch (TooFewReplicasException e) { // a busy machine may need longer
         logs.close();
       }

@@ -34,7 +34,7 @@ class StoredSnapshotTest {
   @BeforeEach
   void open() throws Exception {
     log = Wal.open(disk, WalOptions.of(Variant.SYNC).withSegmentBytes(16 << 10));
-    store = LogStore.open(disk, (_, _) -> log, StoreOptions.DEFAULTS);
+    store = LogStore.open(disk, (_, _) -> log, StoreOptions.MANUAL);
     snapshot();
   }
 

@@ -119,7 +119,7 @@ class StuckDiskTest {
             LogStore.open(
                 disks.get(ATHENS),
                 logs.opener(disks, copies(Variant.GROUP), Quorum.majority(3), patient),
-                StoreOptions.DEFAULTS)) {
+                StoreOptions.MANUAL)) {
       for (NodeId id : List.of(BYZANTIUM, CYRENE)) {
         freeze(
             id,

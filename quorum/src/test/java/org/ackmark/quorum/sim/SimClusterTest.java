@@ -165,7 +165,7 @@ class SimClusterTest {
         h -> {
           host = h;
           store =
-              LogStore.open(h.disk("data"), h.logs(WalOptions.of(variant)), StoreOptions.DEFAULTS);
+              LogStore.open(h.disk("data"), h.logs(WalOptions.of(variant)), StoreOptions.MANUAL);
           return new Boot.Running((from, request, replier) -> {}, store::close);
         });
   }

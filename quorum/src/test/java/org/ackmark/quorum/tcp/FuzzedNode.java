@@ -71,7 +71,7 @@ final class FuzzedNode implements Closeable {
   FuzzedNode(TcpOptions options, UnaryOperator<Service> spoiled) throws Exception {
     handler = Thread.getDefaultUncaughtExceptionHandler();
     Thread.setDefaultUncaughtExceptionHandler((_, failure) -> failures.add(failure));
-    store = LogStore.open(new SimDisk("registers"), LOGS, StoreOptions.DEFAULTS);
+    store = LogStore.open(new SimDisk("registers"), LOGS, StoreOptions.MANUAL);
     follower = Replica.open(followersDisk, LOGS, false, workers);
     unfollowed = Replica.open(new SimDisk("unfollowed"), LOGS, false, workers);
     Service registers = new RegisterReplica(store);

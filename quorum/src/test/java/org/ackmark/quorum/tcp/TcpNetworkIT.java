@@ -145,7 +145,7 @@ class TcpNetworkIT {
     networks.add(network);
     LogOpener memory = LogOpener.of(WalOptions.of(Variant.MEMORY));
     Quorum quorum = new Quorum(1, 1, 1, Level.RECEIVED);
-    try (LogStore copy = LogStore.open(new SimDisk("athens"), memory, StoreOptions.DEFAULTS);
+    try (LogStore copy = LogStore.open(new SimDisk("athens"), memory, StoreOptions.MANUAL);
         LocalTimer timer = new LocalTimer()) {
       network.serve((_, _) -> new RegisterReplica(copy));
       RegisterOptions options =

@@ -28,9 +28,12 @@ public record StoreOptions(
     Optional<Level> level,
     LongSupplier clockNs) {
   /** Takes snapshots only on request, and cleans the log after each. */
-  public static final StoreOptions DEFAULTS =
+  public static final StoreOptions MANUAL =
       new StoreOptions(
           LowWaterMark.atSnapshot(), 0, 0, Duration.ZERO, Optional.empty(), System::nanoTime);
+
+  /** The same as {@link #MANUAL}. */
+  public static final StoreOptions DEFAULTS = MANUAL;
 
   /**
    * A value for {@code snapshotEveryBytes}: as many bytes as the store holds, but at least 64 MiB.
@@ -44,7 +47,7 @@ public record StoreOptions(
    * and cleans the log after each. The log and the time of a recovery then depend on the store's
    * size, and not on its age.
    */
-  public static final StoreOptions BOUNDED = DEFAULTS.withSnapshotEveryBytes(AS_MANY_AS_STORED);
+  public static final StoreOptions BOUNDED = MANUAL.withSnapshotEveryBytes(AS_MANY_AS_STORED);
 
   /** Checks the values. */
   public StoreOptions {

@@ -31,7 +31,7 @@ public final class StoreLifecycle implements Callable<Void> {
 
   private LogStore open(Disk disk) throws IOException {
     return LogStore.open(
-        disk, LogOpener.of(options), StoreOptions.DEFAULTS.withSnapshotEveryRecords(5));
+        disk, LogOpener.of(options), StoreOptions.MANUAL.withSnapshotEveryRecords(5));
   }
 
   private void live() throws Exception {

@@ -23,7 +23,7 @@ public final class BackupSample {
     Path root = Path.of(arguments[0]);
     try (Wal log = OPENER.open(new PosixDisk(root.resolve("log")), 0);
         LogStore store =
-            LogStore.open(new PosixDisk(root.resolve("store")), OPENER, StoreOptions.DEFAULTS)) {
+            LogStore.open(new PosixDisk(root.resolve("store")), OPENER, StoreOptions.MANUAL)) {
       for (char letter = 'a'; letter <= 'e'; letter++) {
         log.commit(log.append(UTF_8.encode("" + letter)));
         store.put(Bytes.utf8("" + letter), Bytes.utf8("" + letter));

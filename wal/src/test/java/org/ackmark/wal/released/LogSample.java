@@ -145,7 +145,7 @@ public record LogSample(String name, long firstLsn, long cutLsn, long lastLsn) {
   /** A snapshot of 100 keys, and then changes to some of them in the log. */
   private static void writeStore(Path directory) throws Exception {
     LogOpener opener = LogOpener.of(options(Variant.GROUP));
-    try (LogStore store = LogStore.open(new PosixDisk(directory), opener, StoreOptions.DEFAULTS)) {
+    try (LogStore store = LogStore.open(new PosixDisk(directory), opener, StoreOptions.MANUAL)) {
       for (int i = 0; i < 100; i++) {
         store.putIfNewer(key(i), value(i, 1), 5);
       }

@@ -42,7 +42,7 @@ class ReleasedBackupsTest {
   }
 
   private static void assertKeys(String letters, Disk disk) throws IOException {
-    try (LogStore store = LogStore.open(disk, OPENER, StoreOptions.DEFAULTS)) {
+    try (LogStore store = LogStore.open(disk, OPENER, StoreOptions.MANUAL)) {
       List<Bytes> keys = store.scan(Bytes.EMPTY, Bytes.EMPTY, 99).stream().map(Entry::key).toList();
       assertEquals(
           Stream.of(letters.split("", -1)).limit(letters.length()).map(Bytes::utf8).toList(), keys);
@@ -67,7 +67,7 @@ class ReleasedBackupsTest {
     assertKeys("abc", unpacked("store-backup"));
     Disk backup = unpacked("store-backup");
     assertKeys("abc", restored(backup));
-    try (LogStore source = LogStore.open(unpacked("store"), OPENER, StoreOptions.DEFAULTS)) {
+    try (LogStore source = LogStore.open(unpacked("store"), OPENER, StoreOptions.MANUAL)) {
       Backup.update(source, backup);
     }
     assertKeys("abcde", restored(backup));

@@ -79,7 +79,7 @@ class ReleasedLogsTest {
     Disk disk = unpacked("store", variant, Home.SIM);
     LogOpener opener = LogOpener.of(LogSample.options(variant));
     for (int opening = 0; opening < 2; opening++) {
-      try (LogStore store = LogStore.open(disk, opener, StoreOptions.DEFAULTS)) {
+      try (LogStore store = LogStore.open(disk, opener, StoreOptions.MANUAL)) {
         assertEquals(100, store.recovery().snapshotLsn());
         requireEntries(store);
         store.put(Bytes.utf8("opened"), Bytes.utf8("once more"));

@@ -60,7 +60,7 @@ final class Search {
   /** Classes and threads that are made at their first use would change the first schedule. */
   private static void warmUp() throws IOException, InterruptedException {
     LogOpener opener = LogOpener.of(WalOptions.of(Variant.GROUP_DIRECT).withSegmentBytes(1 << 16));
-    try (LogStore store = LogStore.open(new SimDisk("sim"), opener, StoreOptions.DEFAULTS)) {
+    try (LogStore store = LogStore.open(new SimDisk("sim"), opener, StoreOptions.MANUAL)) {
       store.put(Bytes.utf8("key"), Bytes.EMPTY);
       store.snapshot();
     }

@@ -31,7 +31,7 @@ final class StoreScenario implements Scenario {
   @Override
   public void run() throws Exception {
     SimDisk disk = new SimDisk("sim");
-    StoreOptions snapshots = StoreOptions.DEFAULTS.withSnapshotEveryRecords(random.nextInt(2) * 3L);
+    StoreOptions snapshots = StoreOptions.MANUAL.withSnapshotEveryRecords(random.nextInt(2) * 3L);
     store = LogStore.open(new WatchedDisk(disk), LogOpener.of(options), snapshots);
     try (CallerPool pool = new CallerPool()) {
       for (int round = 0; round < 4; round++) {
@@ -47,7 +47,7 @@ final class StoreScenario implements Scenario {
     require(store.housekeepingFailure().isEmpty(), "" + store.housekeepingFailure());
     try (LogStore again =
         LogStore.open(
-            disk.crashLosingAll(CrashClass.POWER), LogOpener.of(options), StoreOptions.DEFAULTS)) {
+            disk.crashLosingAll(CrashClass.POWER), LogOpener.of(options), StoreOptions.MANUAL)) {
       require(state.equals(again.scan(Bytes.EMPTY, Bytes.EMPTY, Integer.MAX_VALUE)), "it differs");
     }
   }

@@ -82,8 +82,7 @@ class ReopenedStoreTest {
 
   private LogStore open(boolean removes) throws IOException {
     Listed log = new Listed(removes);
-    return LogStore.open(
-        disk, (_, _) -> new ForeignWal(log, log.open(null)), StoreOptions.DEFAULTS);
+    return LogStore.open(disk, (_, _) -> new ForeignWal(log, log.open(null)), StoreOptions.MANUAL);
   }
 
   private void fill(boolean removes, boolean snapshots) throws Exception {

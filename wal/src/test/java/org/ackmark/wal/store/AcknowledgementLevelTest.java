@@ -25,7 +25,7 @@ class AcknowledgementLevelTest {
   private static final Bytes TWO = Bytes.utf8("2");
 
   private static LogStore open(Machine machine, Level level) throws IOException {
-    return machine.open(StoreOptions.DEFAULTS.withLevel(level));
+    return machine.open(StoreOptions.MANUAL.withLevel(level));
   }
 
   private static Optional<Bytes> after(CrashClass crash, Machine machine) throws IOException {
@@ -107,6 +107,6 @@ class AcknowledgementLevelTest {
   void shouldRefuseALevelThatItsLogNeverReachesAndReleaseTheLog() {
     Machine machine = Machine.simulated(Variant.MEMORY);
     assertThrows(IllegalArgumentException.class, () -> open(machine, Level.WRITTEN));
-    assertFalse(StoreOptions.DEFAULTS.level().isPresent());
+    assertFalse(StoreOptions.MANUAL.level().isPresent());
   }
 }

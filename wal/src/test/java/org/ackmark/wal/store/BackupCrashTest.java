@@ -194,7 +194,7 @@ class BackupCrashTest {
     try (Wal log = log(live);
         LogStore source =
             LogStore.open(
-                live, (_, _) -> log, StoreOptions.DEFAULTS.withLowWaterMark((lsn, _) -> lsn))) {
+                live, (_, _) -> log, StoreOptions.MANUAL.withLowWaterMark((lsn, _) -> lsn))) {
       put(source, "a", "b");
       source.snapshot();
       Backup.update(log, backup);
@@ -216,7 +216,7 @@ class BackupCrashTest {
     SimDisk live = new SimDisk("live");
     SimDisk backup = new SimDisk("backup");
     try (LogStore source =
-        Machine.of(live, Variant.GROUP).open(StoreOptions.DEFAULTS.withLowWaterMark((_, _) -> 1))) {
+        Machine.of(live, Variant.GROUP).open(StoreOptions.MANUAL.withLowWaterMark((_, _) -> 1))) {
       put(source, "a");
       Backup.update(source, backup);
       String name = SnapshotName.of(source.snapshot());

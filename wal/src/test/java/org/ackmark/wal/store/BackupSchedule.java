@@ -145,7 +145,7 @@ final class BackupSchedule {
 
   private void open(boolean withStore) throws IOException {
     LogOpener opener = (own, lsn) -> log = wrapped(opener().open(own, lsn));
-    StoreOptions options = StoreOptions.DEFAULTS.withLowWaterMark((_, _) -> keptLsn);
+    StoreOptions options = StoreOptions.MANUAL.withLowWaterMark((_, _) -> keptLsn);
     store = withStore ? LogStore.open(disk, opener, options) : null;
     log = withStore ? log : opener.open(disk, 0);
   }
@@ -409,7 +409,7 @@ final class BackupSchedule {
     int skipped = 0;
     if (ofStore) {
       requireRecords(writes, StoredLog.read(restored));
-      try (LogStore opened = LogStore.open(restored, opener(), StoreOptions.DEFAULTS)) {
+      try (LogStore opened = LogStore.open(restored, opener(), StoreOptions.MANUAL)) {
         opened.scan(Bytes.EMPTY, Bytes.EMPTY, 1000).forEach(entry -> found.add(entry.value()));
       }
     } else {

@@ -20,7 +20,7 @@ class FailedNameTest {
   private static final int MORE_THAN_TWO_SEGMENTS = 200; // of 64 KiB, with 1 KiB each
 
   private static LogStore open(SimDisk disk) throws IOException {
-    return LogStore.open(disk, LogOpener.of(WalOptions.of(Variant.GROUP)), StoreOptions.DEFAULTS);
+    return LogStore.open(disk, LogOpener.of(WalOptions.of(Variant.GROUP)), StoreOptions.MANUAL);
   }
 
   @Test
@@ -52,7 +52,7 @@ class FailedNameTest {
     SimDisk disk = new SimDisk("failing");
     WalOptions small = WalOptions.of(Variant.GROUP).withSegmentBytes(64 << 10);
     long acknowledgedLsn = 0;
-    try (LogStore store = LogStore.open(disk, LogOpener.of(small), StoreOptions.DEFAULTS)) {
+    try (LogStore store = LogStore.open(disk, LogOpener.of(small), StoreOptions.MANUAL)) {
       store.put(Bytes.utf8("key"), Bytes.utf8("value"));
       SnapshotTest.awaitNextSegment(disk); // else its thread may meet the failure
       disk.faults().fail(Operation.Kind.SYNC_DIRECTORY, 1);

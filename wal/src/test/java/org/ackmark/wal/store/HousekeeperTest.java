@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class HousekeeperTest {
   private static final Bytes KEY = Bytes.utf8("key");
-  private static final StoreOptions EVERY_TEN = StoreOptions.DEFAULTS.withSnapshotEveryRecords(10);
+  private static final StoreOptions EVERY_TEN = StoreOptions.MANUAL.withSnapshotEveryRecords(10);
 
   private final Machine machine = Machine.simulated(Variant.GROUP);
 
@@ -64,7 +64,7 @@ class HousekeeperTest {
 
   @Test
   void shouldTakeASnapshotEverySoManyBytes() throws Exception {
-    try (LogStore store = machine.open(StoreOptions.DEFAULTS.withSnapshotEveryBytes(10_000))) {
+    try (LogStore store = machine.open(StoreOptions.MANUAL.withSnapshotEveryBytes(10_000))) {
       put(store, 80);
       Thread.sleep(20);
       assertEquals(0, store.snapshotLsn());
@@ -169,7 +169,7 @@ class HousekeeperTest {
   void shouldCleanTheLogAsTimePasses() throws Exception {
     AtomicLong nowNs = new AtomicLong();
     StoreOptions options =
-        StoreOptions.DEFAULTS
+        StoreOptions.MANUAL
             .withLowWaterMark(LowWaterMark.keeping(Duration.ofHours(1)))
             .withCleanEvery(Duration.ofMillis(1))
             .withClockNs(nowNs::get);
@@ -207,7 +207,7 @@ class HousekeeperTest {
 
   @Test
   void shouldRefuseIntervalsThatCannotBe() {
-    StoreOptions defaults = StoreOptions.DEFAULTS;
+    StoreOptions defaults = StoreOptions.MANUAL;
     assertRefused(() -> defaults.withSnapshotEveryRecords(-1));
     assertRefused(() -> defaults.withSnapshotEveryBytes(-1));
     assertRefused(() -> defaults.withCleanEvery(Duration.ofNanos(-1)));

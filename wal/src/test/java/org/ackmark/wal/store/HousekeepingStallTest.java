@@ -199,7 +199,7 @@ class HousekeepingStallTest {
   void shouldNotSlowASnapshotForWritesThatWaitForNoSync(
       Variant variant, Level level, boolean sliced) throws Exception {
     AtomicInteger syncs = new AtomicInteger();
-    try (LogStore store = Machine.of(disk, variant).open(StoreOptions.DEFAULTS.withLevel(level))) {
+    try (LogStore store = Machine.of(disk, variant).open(StoreOptions.MANUAL.withLevel(level))) {
       store.put(Bytes.utf8("large"), Bytes.of(new byte[3 << 20]));
       disk.hook(it -> {
         if (it.name().startsWith("snapshot")) {

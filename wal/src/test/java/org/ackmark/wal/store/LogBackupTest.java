@@ -281,7 +281,7 @@ class LogBackupTest {
   void shouldNotGiveUpAnArchiveThatAnInterruptedUpdateHasBroughtUpToTheSnapshot() throws Exception {
     SimDisk disk = new SimDisk("source");
     try (Wal source = log(disk);
-        LogStore store = LogStore.open(disk, (_, _) -> source, StoreOptions.DEFAULTS)) {
+        LogStore store = LogStore.open(disk, (_, _) -> source, StoreOptions.MANUAL)) {
       put(store, "a");
       Backup.update(source, backup);
       put(store, "b");

@@ -29,7 +29,7 @@ class LowWaterMarkTest {
           });
 
   private LogStore open(LowWaterMark mark) throws IOException {
-    return machine.open(StoreOptions.DEFAULTS.withLowWaterMark(mark).withClockNs(nowNs::get));
+    return machine.open(StoreOptions.MANUAL.withLowWaterMark(mark).withClockNs(nowNs::get));
   }
 
   private void put(LogStore store, int times) throws Exception {

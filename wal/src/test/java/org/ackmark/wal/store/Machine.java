@@ -28,7 +28,7 @@ record Machine(Disk disk, LogOpener opener) {
   }
 
   LogStore open() throws IOException {
-    return open(StoreOptions.DEFAULTS);
+    return open(StoreOptions.MANUAL);
   }
 
   LogStore open(StoreOptions options) throws IOException {

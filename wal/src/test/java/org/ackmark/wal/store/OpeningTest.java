@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** What an opening takes from the directory, and what it refuses. */
 class OpeningTest {
   private static final StoreOptions KEEP_LOG =
-      StoreOptions.DEFAULTS.withLowWaterMark((snapshotLsn, ages) -> 1);
+      StoreOptions.MANUAL.withLowWaterMark((snapshotLsn, ages) -> 1);
 
   private final Machine machine = Machine.simulated(Variant.GROUP);
   private final SimDisk disk = machine.simDisk();
@@ -71,7 +71,7 @@ class OpeningTest {
   @Test
   void shouldUnlockTheDirectoryWhateverEndsTheOpening() throws Exception {
     StoreOptions breaking =
-        StoreOptions.DEFAULTS.withClockNs(() -> {
+        StoreOptions.MANUAL.withClockNs(() -> {
           throw new OutOfMemoryError("injected");
         });
     assertThrows(OutOfMemoryError.class, () -> machine.open(breaking));
@@ -80,7 +80,7 @@ class OpeningTest {
 
   @Test
   void shouldReplayOnlyWhatTheNewestSnapshotDoesNotHold() throws Exception {
-    fill(StoreOptions.DEFAULTS);
+    fill(StoreOptions.MANUAL);
     try (LogStore store = machine.open()) {
       assertHoldsAll(store);
       assertEquals(new StoreRecovery(20, 5, List.of()), store.recovery());
@@ -90,7 +90,7 @@ class OpeningTest {
 
   @Test
   void shouldDeleteOlderSnapshotsAndUnfinishedOnesAndNothingElse() throws Exception {
-    fill(StoreOptions.DEFAULTS);
+    fill(StoreOptions.MANUAL);
     disk.create(SnapshotName.temporary(23), FileMethod.FDATASYNC).close();
     disk.create("notes.txt", FileMethod.FDATASYNC).close();
     machine.open().close();
@@ -169,7 +169,7 @@ class OpeningTest {
 
   @Test
   void shouldRefuseADamagedSnapshotThatTheLogCannotReplace() throws Exception {
-    fill(StoreOptions.DEFAULTS);
+    fill(StoreOptions.MANUAL);
     disk.corrupt(SnapshotName.of(20), 100, 3);
     for (int attempt = 0; attempt < 2; attempt++) { // refusing changes nothing
       CorruptSnapshotException e = assertThrows(CorruptSnapshotException.class, machine::open);
@@ -184,7 +184,7 @@ class OpeningTest {
 
   @Test
   void shouldRefuseALogWhoseSnapshotIsMissing() throws Exception {
-    fill(StoreOptions.DEFAULTS);
+    fill(StoreOptions.MANUAL);
     disk.delete(SnapshotName.of(20));
     CorruptSnapshotException e = assertThrows(CorruptSnapshotException.class, machine::open);
     assertTrue(e.getMessage().contains("missing"), e::getMessage);
@@ -192,7 +192,7 @@ class OpeningTest {
 
   @Test
   void shouldRefuseALogThatEndsBelowItsSnapshot() throws Exception {
-    fill(StoreOptions.DEFAULTS);
+    fill(StoreOptions.MANUAL);
     for (String name : disk.list()) {
       if (name.startsWith("segment-")) {
         disk.delete(name);
@@ -203,7 +203,7 @@ class OpeningTest {
 
   @Test
   void shouldRefuseAnotherLogThatEndsBelowTheSnapshotThoughItOpens() throws Exception {
-    fill(StoreOptions.DEFAULTS);
+    fill(StoreOptions.MANUAL);
     SimDisk other = new SimDisk("other");
     LogOpener careless = (d, knownDurableLsn) -> machine.opener().open(other, 0);
     CorruptLogException e =
@@ -214,7 +214,7 @@ class OpeningTest {
 
   @Test
   void shouldReportToTheLogHowFarASnapshotProvesIt() throws Exception {
-    fill(StoreOptions.DEFAULTS);
+    fill(StoreOptions.MANUAL);
     long[] reported = new long[1];
     LogOpener noting =
         (d, knownDurableLsn) -> {
@@ -237,7 +237,7 @@ class OpeningTest {
 
   @Test
   void shouldFindTheSameHoweverOftenItIsOpened() throws Exception {
-    fill(StoreOptions.DEFAULTS);
+    fill(StoreOptions.MANUAL);
     Machine copy = machine.crash(CrashClass.PROCESS, 0);
     StoreRecovery first;
     List<Entry> entries;

@@ -37,7 +37,7 @@ class ReplicaDirectoryTest {
    * Leaves an old snapshot, a newer one whose records remain, and a copy that is being received.
    */
   private void fillStore() throws Exception {
-    StoreOptions keeping = StoreOptions.DEFAULTS.withLowWaterMark((_, _) -> 1);
+    StoreOptions keeping = StoreOptions.MANUAL.withLowWaterMark((_, _) -> 1);
     try (LogStore store = Machine.of(disk, Variant.GROUP).open(keeping)) {
       put(store, "a");
       disk.link(SnapshotName.of(store.snapshot()), "old");
@@ -80,7 +80,7 @@ class ReplicaDirectoryTest {
     forbidChangesOfSnapshots();
     SimDisk backup = new SimDisk("backup");
     Machine wrapped = new Machine(disk, (own, _) -> Backups.wrapped(log(own), _ -> {}));
-    try (LogStore store = wrapped.open(StoreOptions.DEFAULTS.withSnapshotEveryRecords(1))) {
+    try (LogStore store = wrapped.open(StoreOptions.MANUAL.withSnapshotEveryRecords(1))) {
       assertThrows(ReadOnlyLogException.class, () -> put(store, "x"));
       assertThrows(ReadOnlyLogException.class, store::snapshot);
       assertThrows(ReadOnlyLogException.class, store::clean);

@@ -111,7 +111,7 @@ class RestartedSourceTest {
     SimDisk older = live.crash(CrashClass.PROCESS, 0);
     runJob(older, 2);
     try (Wal log = Backups.log(live);
-        LogStore store = LogStore.open(live, (_, _) -> log, StoreOptions.DEFAULTS);
+        LogStore store = LogStore.open(live, (_, _) -> log, StoreOptions.MANUAL);
         Wal other = Backups.log(older)) {
       Backups.put(store, "b", "c");
       failBeforeTheLastLabel(log);

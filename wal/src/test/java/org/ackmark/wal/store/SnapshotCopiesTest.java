@@ -20,7 +20,7 @@ class SnapshotCopiesTest {
   private static SimDisk withSnapshot() throws Exception {
     SimDisk disk = new SimDisk("from");
     WalOptions options = WalOptions.of(Variant.SYNC).withSegmentBytes(32 << 10);
-    try (LogStore store = LogStore.open(disk, LogOpener.of(options), StoreOptions.DEFAULTS)) {
+    try (LogStore store = LogStore.open(disk, LogOpener.of(options), StoreOptions.MANUAL)) {
       for (int i = 0; i < RECORDS; i++) {
         store.put(Bytes.utf8("key" + i), Bytes.utf8("value" + i));
       }

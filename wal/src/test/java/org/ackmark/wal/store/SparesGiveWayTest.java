@@ -39,7 +39,7 @@ class SparesGiveWayTest {
   }
 
   private static LogStore open(SimDisk disk, Preallocation preallocation) throws IOException {
-    return LogStore.open(disk, LogOpener.of(options(preallocation)), StoreOptions.DEFAULTS);
+    return LogStore.open(disk, LogOpener.of(options(preallocation)), StoreOptions.MANUAL);
   }
 
   /** Leaves a closed store of three values, whose cleaned segments have become spares. */

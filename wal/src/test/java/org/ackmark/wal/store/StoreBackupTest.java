@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** A store's backup holds one state of its source, although the store cleans its log. */
 class StoreBackupTest {
-  private static final StoreOptions KEEPING = StoreOptions.DEFAULTS.withLowWaterMark((_, _) -> 1);
+  private static final StoreOptions KEEPING = StoreOptions.MANUAL.withLowWaterMark((_, _) -> 1);
 
   private final SimDisk live = new SimDisk("live");
   private final SimDisk backup = new SimDisk("backup");
@@ -186,7 +186,7 @@ class StoreBackupTest {
 
   @Test
   void shouldNotDiscardTheRecordsOfALogsBackupForASnapshot() throws Exception {
-    StoreOptions keepingOne = StoreOptions.DEFAULTS.withLowWaterMark((lsn, _) -> Math.max(1, lsn));
+    StoreOptions keepingOne = StoreOptions.MANUAL.withLowWaterMark((lsn, _) -> Math.max(1, lsn));
     for (String key : new String[] {"a", "b", "c"}) {
       try (LogStore source = Machine.of(live, Variant.GROUP).open(keepingOne)) {
         source.snapshot();
@@ -203,7 +203,7 @@ class StoreBackupTest {
   @Test
   void shouldContinueAStoreWhoseLogIsInAnotherDirectory() throws Exception {
     SimDisk elsewhere = new SimDisk("log");
-    try (LogStore source = LogStore.open(live, (_, _) -> log(elsewhere), StoreOptions.DEFAULTS)) {
+    try (LogStore source = LogStore.open(live, (_, _) -> log(elsewhere), StoreOptions.MANUAL)) {
       put(source, "a");
       Backup.update(source, backup);
       put(source, "b");
@@ -244,7 +244,7 @@ class StoreBackupTest {
   @Test
   void shouldNotPassTheLogOfAStoreWithoutItsSnapshot() throws Exception {
     try (Wal log = log(live);
-        LogStore source = LogStore.open(live, (_, _) -> log, StoreOptions.DEFAULTS)) {
+        LogStore source = LogStore.open(live, (_, _) -> log, StoreOptions.MANUAL)) {
       put(source, "a");
       source.snapshot();
       put(source, "b");
@@ -276,7 +276,7 @@ class StoreBackupTest {
 
   private LogStore overwritten(SimDisk disk, String value) throws Exception {
     LogStore source =
-        LogStore.open(disk, (own, _) -> Backups.hiding(log(own)), StoreOptions.DEFAULTS);
+        LogStore.open(disk, (own, _) -> Backups.hiding(log(own)), StoreOptions.MANUAL);
     source.put(Bytes.utf8("a"), Bytes.utf8(value));
     source.snapshot();
     return source;

@@ -206,7 +206,7 @@ class StoreCallersTest {
   @Test
   void shouldLetAStageWriteTakeASnapshotAndClose() throws Exception {
     CompletableFuture<Long> snapshotLsn = new CompletableFuture<>();
-    LogStore store = machine.open(StoreOptions.DEFAULTS.withSnapshotEveryRecords(1));
+    LogStore store = machine.open(StoreOptions.MANUAL.withSnapshotEveryRecords(1));
     inStage(
         store,
         () -> {

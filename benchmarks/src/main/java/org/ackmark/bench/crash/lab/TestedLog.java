@@ -123,7 +123,7 @@ public record TestedLog(WalOptions options, String foreignLog) implements Lab.Su
    * @throws IllegalStateException for a third-party log, which opens its own files
    */
   public ScriptedLog open(Disk disk) throws IOException {
-    return open(disk, StoreOptions.DEFAULTS);
+    return open(disk, StoreOptions.MANUAL);
   }
 
   public ScriptedLog open(Disk disk, StoreOptions how) throws IOException {

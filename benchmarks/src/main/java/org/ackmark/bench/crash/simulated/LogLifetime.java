@@ -121,8 +121,8 @@ final class LogLifetime {
   /** Chooses the store's options. Some stores keep more of the log than the snapshot needs. */
   private StoreOptions store() {
     return random(2) == 0
-        ? StoreOptions.DEFAULTS
-        : StoreOptions.DEFAULTS.withLowWaterMark((snapshotLsn, ages) -> snapshotLsn / 2 + 1);
+        ? StoreOptions.MANUAL
+        : StoreOptions.MANUAL.withLowWaterMark((snapshotLsn, ages) -> snapshotLsn / 2 + 1);
   }
 
   private void end(ScriptedLog log) throws IOException, InterruptedException {

@@ -69,7 +69,7 @@ record StoreCrash(Failure failure, BitSet acknowledged, Map<Integer, SimDisk> di
   }
 
   private void clearKept(BitSet lost, SimDisk disk, LogOpener log) throws IOException {
-    try (LogStore store = LogStore.open(disk, log, StoreOptions.DEFAULTS)) {
+    try (LogStore store = LogStore.open(disk, log, StoreOptions.MANUAL)) {
       for (int put = 0; put < acknowledged.length(); put++) {
         if (store.get(key(put)).equals(Optional.of(value(put)))) {
           lost.clear(put);

@@ -139,7 +139,7 @@ final class StoreLoad {
     return LogStore.open(
         disks.getFirst(),
         (disk, _) -> tested.alone() ? replicas.openAlone(disk) : replicas.lead(0, _ -> delay()),
-        StoreOptions.DEFAULTS);
+        StoreOptions.MANUAL);
   }
 
   private Duration delay() {

@@ -63,7 +63,7 @@ public record ReplicaConfig(
         }
       }
       case REGISTERS -> {
-        LogStore copy = LogStore.open(disk, opener, StoreOptions.DEFAULTS.withLevel(level));
+        LogStore copy = LogStore.open(disk, opener, StoreOptions.MANUAL.withLevel(level));
         Service service = new StampService(new RegisterReplica(copy));
         yield new RunningReplica(service, () -> counters(logs), logs, List.of(copy));
       }
