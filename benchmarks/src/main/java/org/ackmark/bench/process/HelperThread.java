@@ -2,7 +2,7 @@ package org.ackmark.bench.process;
 
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.ackmark.wal.io.Joining;
+import org.ackmark.wal.thread.Joining;
 
 /**
  * A background thread that runs alongside the benchmark threads. It is stopped by a flag, never by

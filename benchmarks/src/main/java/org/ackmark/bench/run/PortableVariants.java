@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ackmark.wal.Variant;
-import org.ackmark.wal.io.ForeignFunctions;
+import org.ackmark.wal.io.FileMethod;
 
 /**
  * Lists the log variants that work on platforms where native Linux system calls are unavailable.
@@ -14,7 +14,7 @@ final class PortableVariants {
 
   /** Returns a sentence that names them and gives the reason; empty if all variants work. */
   static Optional<String> sentence() {
-    return ForeignFunctions.missing().map(PortableVariants::sentence);
+    return FileMethod.DSYNC.missing().map(PortableVariants::sentence);
   }
 
   static String sentence(String why) {
@@ -25,6 +25,6 @@ final class PortableVariants {
             Collectors.joining(
                 ", ",
                 "only these variants work here: ",
-                "; the others require Linux system calls, and " + why));
+                "; any other is unavailable, because " + why));
   }
 }

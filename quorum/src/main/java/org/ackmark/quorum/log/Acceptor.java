@@ -21,7 +21,7 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalFailedException;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * Carries out leaders' requests on one replica: promises, adoptions, appends and snapshots.

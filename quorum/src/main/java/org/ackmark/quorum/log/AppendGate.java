@@ -6,7 +6,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * Limits the bytes that W replicas have not written yet. An appender that finds no room, in that

@@ -9,7 +9,7 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Level;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * A replica wrapper that performs group commit on the network thread, with one write and sync for

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /** Waits for a future without letting the waiting thread run other {@code ForkJoinPool} tasks. */
 final class Futures {

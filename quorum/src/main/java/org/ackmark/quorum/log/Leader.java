@@ -14,7 +14,7 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalFailedException;
 import org.ackmark.wal.commit.Epoch;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * The leader of a replicated log. One instance can serve several successive terms, until it fails

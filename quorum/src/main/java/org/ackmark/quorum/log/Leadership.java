@@ -19,7 +19,7 @@ import org.ackmark.quorum.net.Timer;
 import org.ackmark.wal.BatchListener;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.WalFailedException;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * The state of a replicated log's leader during one term. This object is created once the leader's

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import org.ackmark.wal.BatchListener;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * Limits how long callers wait for the leader's own disk. Followers can acknowledge records without

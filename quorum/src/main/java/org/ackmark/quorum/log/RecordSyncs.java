@@ -8,7 +8,7 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.BatchListener;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * Gives each record a sync of its own, on a replica whose log {@linkplain Wal#syncsEachCommit syncs

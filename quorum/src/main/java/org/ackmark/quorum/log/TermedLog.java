@@ -13,7 +13,7 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.NoSpaceException;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * A replica's log together with its persistent leader terms. Updates to the log and to the term

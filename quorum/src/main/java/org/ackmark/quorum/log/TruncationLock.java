@@ -1,7 +1,7 @@
 package org.ackmark.quorum.log;
 
 import java.io.IOException;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * A shared/exclusive lock for the replicated log. Replaying the log and removing its oldest records

@@ -33,11 +33,11 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.Disk;
-import org.ackmark.wal.io.Uninterrupted;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /** Replicas of one log on simulated machines, any of which may lead. */
 final class SimLogs implements AutoCloseable {

@@ -4,7 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.wal.WalFailedException;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * Runs the steps that close a log or a store, so that a call of {@link #close} returns normally

@@ -3,7 +3,7 @@ package org.ackmark.wal.commit;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import org.ackmark.wal.io.Joining;
+import org.ackmark.wal.thread.Joining;
 
 /**
  * A background thread that writes and syncs the log while there is pending work. The thread is

@@ -11,7 +11,7 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.BatchListener;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.WalClosedException;
-import org.ackmark.wal.io.Joining;
+import org.ackmark.wal.thread.Joining;
 
 /**
  * Invokes a log's acknowledgement listeners. They normally run on a dedicated completion thread,

@@ -3,7 +3,7 @@ package org.ackmark.wal.commit;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.ackmark.wal.io.Joining;
+import org.ackmark.wal.thread.Joining;
 
 /**
  * A background thread that writes the durable LSN into the log when the log becomes idle. This

@@ -2,7 +2,7 @@ package org.ackmark.wal.commit;
 
 import java.io.IOException;
 import org.ackmark.wal.WalOptions;
-import org.ackmark.wal.io.Joining;
+import org.ackmark.wal.thread.Joining;
 
 /**
  * The commit policy that acknowledges records once written, like {@link NeverSync}, and syncs

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.ackmark.wal.Level;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * The commit policy with one write and one sync per commit, on the caller's thread. Commits run one

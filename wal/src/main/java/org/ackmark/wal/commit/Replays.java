@@ -3,7 +3,7 @@ package org.ackmark.wal.commit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * Tracks the log replays in progress. Segments being replayed must not be recycled. All replays

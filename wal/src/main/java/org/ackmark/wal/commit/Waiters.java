@@ -2,7 +2,7 @@ package org.ackmark.wal.commit;
 
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import org.ackmark.wal.io.Futex;
+import org.ackmark.wal.thread.Futex;
 
 /**
  * The list of threads that are blocked until a log record reaches a durability level. Waking many

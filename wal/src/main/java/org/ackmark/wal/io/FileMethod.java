@@ -30,7 +30,7 @@ public enum FileMethod {
     return direct;
   }
 
-  /** Whether the method works without {@link ForeignFunctions}, through the JDK's channels. */
+  /** Whether the method works without Linux's system calls, through the JDK's channels. */
   public boolean portable() {
     return this == FDATASYNC || this == FSYNC;
   }

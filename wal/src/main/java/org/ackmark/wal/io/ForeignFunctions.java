@@ -3,12 +3,13 @@ package org.ackmark.wal.io;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.wal.thread.Futex;
 
 /**
  * Checks whether this process can make Linux system calls directly, through Java's foreign function
  * API.
  */
-public final class ForeignFunctions {
+final class ForeignFunctions {
   private static final Optional<String> MISSING = find(System.getProperty("os.name"));
 
   private ForeignFunctions() {}
@@ -18,13 +19,8 @@ public final class ForeignFunctions {
    * they are available. Without them, files are accessed through the JDK's channels, and only
    * {@link FileMethod#portable} methods work.
    */
-  public static Optional<String> missing() {
+  static Optional<String> missing() {
     return MISSING;
-  }
-
-  /** The kernel page size in bytes: 4 KiB on x86, up to 64 KiB elsewhere. */
-  public static long pageBytes() {
-    return MemoryCalls.PAGE_BYTES;
   }
 
   static Optional<String> find(String system) {
@@ -34,13 +30,12 @@ public final class ForeignFunctions {
     try {
       // Each class links its functions when it is initialised.
       for (Class<?> calls :
-          List.of(
-              LibC.class, FileCalls.class, LockCalls.class, MemoryCalls.class, FutexCalls.class)) {
+          List.of(LibC.class, FileCalls.class, LockCalls.class, MemoryCalls.class, Futex.class)) {
         MethodHandles.lookup().ensureInitialized(calls);
       }
       return Optional.empty();
     } catch (IllegalAccessException e) {
-      throw new LinkageError("a class of this package is inaccessible", e);
+      throw new LinkageError("a class of this module is inaccessible", e);
     } catch (LinkageError e) {
       return Optional.of(
           e.getCause() instanceof IllegalCallerException

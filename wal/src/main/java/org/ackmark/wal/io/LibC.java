@@ -17,8 +17,7 @@ import java.lang.invoke.VarHandle;
 
 /**
  * Links functions of the C library, and converts {@code errno} to exceptions. The system calls
- * themselves are in {@code FileCalls}, {@code LockCalls}, {@code MemoryCalls} and {@code
- * FutexCalls}.
+ * themselves are in {@code FileCalls}, {@code LockCalls} and {@code MemoryCalls}.
  *
  * <p>A log can safely make these system calls on application threads, because interrupts do not
  * affect them. In contrast, a {@link java.nio.channels.FileChannel} closes itself when the calling
@@ -28,8 +27,8 @@ import java.lang.invoke.VarHandle;
  * error, the call throws an {@link IOException} with the name of the call, the file and the error;
  * every return code is checked. For semantics see section 2 of the man pages.
  */
-@SuppressWarnings("restricted") // no other class links native code
-public final class LibC {
+@SuppressWarnings("restricted") // links native code
+final class LibC {
 
   static final int EINTR = 4;
   static final int EAGAIN = 11;

@@ -118,8 +118,8 @@ public final class PosixDisk implements Disk {
   }
 
   /**
-   * {@inheritDoc} Without {@link ForeignFunctions} the lock ends early if this process opens and
-   * closes the lock file by other means, as a copy of the directory does.
+   * {@inheritDoc} Without Linux's system calls the lock ends early if this process opens and closes
+   * the lock file by other means, as a copy of the directory does.
    */
   @Override
   public Closeable lock() throws IOException {

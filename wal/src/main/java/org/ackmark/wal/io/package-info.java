@@ -16,7 +16,6 @@
  * file is written and synced.
  *
  * <p>Applications may also catch this package's exceptions, such as {@link
- * org.ackmark.wal.io.LogLockedException}. Its other types, such as {@code Futex} and {@code LibC},
- * are internal, although their public signatures stay compatible.
+ * org.ackmark.wal.io.LogLockedException}.
  */
 package org.ackmark.wal.io;

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.ackmark.wal.io.Joining;
 import org.ackmark.wal.io.LogFile;
+import org.ackmark.wal.thread.Joining;
 
 /**
  * Reads a file from an offset to its end on its own thread, a few chunks ahead of the caller, so

@@ -17,7 +17,7 @@ import org.ackmark.wal.format.SegmentHeader;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.NoSpaceException;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * Preallocates the next log segment, and recycles or deletes old segments, on one background

@@ -6,7 +6,7 @@ import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.ackmark.wal.io.FileMethod;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * Intercepts every simulated disk operation to number and count it, call the {@link OperationHook},

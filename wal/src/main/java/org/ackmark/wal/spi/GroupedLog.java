@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.commit.ReturningWriters;
-import org.ackmark.wal.io.Joining;
+import org.ackmark.wal.thread.Joining;
 
 /**
  * Adds group commit to a third-party log that offers only write and sync. One thread at a time acts

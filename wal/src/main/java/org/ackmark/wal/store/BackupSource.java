@@ -10,8 +10,8 @@ import org.ackmark.wal.ForwardingWal;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
-import org.ackmark.wal.io.Uninterrupted;
 import org.ackmark.wal.segment.StoredLog;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * A live log and the snapshots beside it, as a backup reads them. Nothing keeps their owner from

@@ -17,8 +17,8 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.ForwardingDisk;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
-import org.ackmark.wal.io.Uninterrupted;
 import org.ackmark.wal.segment.StoredLog;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /** The locked directory that a backup or a restore writes to. Not thread-safe. */
 final class CopyTarget implements Closeable {

@@ -3,8 +3,8 @@ package org.ackmark.wal.store;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import org.ackmark.wal.io.Joining;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Joining;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * The key-value store's background thread, which takes a snapshot after a configured number of

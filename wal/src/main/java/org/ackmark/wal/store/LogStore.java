@@ -18,7 +18,7 @@ import org.ackmark.wal.io.FailStopDisk;
 import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.io.ReadOnlyLogException;
 import org.ackmark.wal.io.ReplicaDirectory;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * A key-value store that keeps its data in memory and its changes in a log.

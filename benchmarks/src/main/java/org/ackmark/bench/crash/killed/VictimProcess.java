@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.ackmark.bench.crash.lab.HangTimer;
 import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.JavaCommand;
-import org.ackmark.wal.io.Joining;
+import org.ackmark.wal.thread.Joining;
 
 /**
  * A handle to the child JVM (the victim) that writes to logs until a crash test kills it. The child

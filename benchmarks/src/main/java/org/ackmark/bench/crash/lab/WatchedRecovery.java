@@ -8,7 +8,7 @@ import java.util.concurrent.FutureTask;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.process.AwakeClock;
 import org.ackmark.bench.process.Tasks;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /** Runs the recovery of a third-party log on its own thread, because it may never end. */
 public final class WatchedRecovery {

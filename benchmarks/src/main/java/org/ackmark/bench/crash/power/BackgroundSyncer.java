@@ -8,8 +8,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.process.Tasks;
-import org.ackmark.wal.io.Joining;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Joining;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * Commits the journal of the tested file system at random times, as the syncs of other programs do.

@@ -31,9 +31,9 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.Disk;
-import org.ackmark.wal.io.Uninterrupted;
 import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.LogOpener;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * Runs the replicas of a replicated log in this process, using the production code on simulated

@@ -10,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.ackmark.wal.io.ForeignFunctions;
 import org.ackmark.wal.io.NoSpaceException;
 
 /**
@@ -132,7 +131,7 @@ final class FuseRequestHandler {
     answer.putShort(ANSWER_BODY + 18, (short) 48);
     answer.putInt(ANSWER_BODY + 20, FuseFormat.DATA_BYTES);
     answer.putInt(ANSWER_BODY + 24, 1); // nanoseconds of time stamps
-    answer.putShort(ANSWER_BODY + 28, (short) FuseFormat.dataPages(ForeignFunctions.pageBytes()));
+    answer.putShort(ANSWER_BODY + 28, (short) FuseFormat.dataPages(SystemCalls.pageBytes()));
     return 64;
   }
 

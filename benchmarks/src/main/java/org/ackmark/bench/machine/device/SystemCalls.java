@@ -96,6 +96,12 @@ public final class SystemCalls {
 
   private SystemCalls() {}
 
+  /** The kernel's page size in bytes: 4 KiB on x86, up to 64 KiB elsewhere. */
+  static int pageBytes() {
+    return (int)
+        NativeFunctions.call(NativeFunctions.link("getpagesize", FunctionDescriptor.of(JAVA_INT)));
+  }
+
   /**
    * Returns {@code result}. If it is an error, throws an exception that names the operation {@code
    * what}.

@@ -7,7 +7,7 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.machine.limit.MachineWatch;
 import org.ackmark.bench.machine.probe.Floor;
-import org.ackmark.wal.io.Joining;
+import org.ackmark.wal.thread.Joining;
 
 /**
  * Tests whether the machine stalls under load. The test imitates a busy write-ahead log by using

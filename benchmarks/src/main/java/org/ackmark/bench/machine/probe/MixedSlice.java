@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.machine.TimerSlack;
-import org.ackmark.wal.io.Joining;
+import org.ackmark.wal.thread.Joining;
 
 /**
  * Runs the concurrent write streams of a simulated database workload ({@link MixedProbe}) for one

@@ -8,7 +8,6 @@ import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
 import org.ackmark.results.Reason;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
-import org.ackmark.wal.io.ForeignFunctions;
 import org.ackmark.wal.io.LogFile;
 
 /**
@@ -75,7 +74,7 @@ final class ProbeFiles implements AutoCloseable {
 
   /** Reserves the blocks as a log does; where the file system can't, the file is sparse. */
   private void reserve(String name) throws IOException, UnavailableException {
-    Optional<String> missing = ForeignFunctions.missing();
+    Optional<String> missing = FileMethod.DSYNC.missing();
     if (missing.isPresent()) {
       throw new UnavailableException("fallocate can't be called: " + missing.get());
     }

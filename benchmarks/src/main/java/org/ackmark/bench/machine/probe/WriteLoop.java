@@ -9,9 +9,9 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.results.latency.LatencyHistogram;
-import org.ackmark.wal.io.Joining;
 import org.ackmark.wal.io.LogFile;
-import org.ackmark.wal.io.Uninterrupted;
+import org.ackmark.wal.thread.Joining;
+import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * The disk probe's inner loop, which writes blocks sequentially and, if configured, syncs after

@@ -20,7 +20,7 @@ import org.ackmark.bench.replicas.node.Names;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.node.NodeProcess;
 import org.ackmark.bench.replicas.spec.Hosts.Host;
-import org.ackmark.wal.io.Joining;
+import org.ackmark.wal.thread.Joining;
 
 /**
  * A node that runs in an ssh session. It keeps its files in a new directory, and ends and deletes

@@ -16,9 +16,9 @@ import org.ackmark.results.crash.Coverage;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
-import org.ackmark.wal.io.Uninterrupted;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.ForeignWal;
+import org.ackmark.wal.thread.Uninterrupted;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

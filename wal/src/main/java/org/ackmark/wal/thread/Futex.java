@@ -1,4 +1,4 @@
-package org.ackmark.wal.io;
+package org.ackmark.wal.thread;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
@@ -21,6 +21,7 @@ public final class Futex {
   private static final int CACHE_LINE_BYTES = 128;
   private static final int TIMEOUT_AT = 64; // struct timespec
   private static final long NS_PER_SECOND = 1_000_000_000;
+  private static final boolean SUPPORTED = FutexCalls.isLinked();
 
   private final MemorySegment memory = Arena.ofAuto().allocate(CACHE_LINE_BYTES, CACHE_LINE_BYTES);
 
@@ -32,7 +33,7 @@ public final class Futex {
 
   /** Whether this system has futexes and the JVM may call them; if not, no thread may sleep. */
   public static boolean isSupported() {
-    return ForeignFunctions.missing().isEmpty() && FutexCalls.FUTEX_NUMBER != 0;
+    return SUPPORTED;
   }
 
   /** How often {@link #wakeAll} was called. */

@@ -1,11 +1,11 @@
-package org.ackmark.wal.io;
+package org.ackmark.wal.thread;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
-import static org.ackmark.wal.io.LibC.linkWithoutErrno;
 
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
+import java.util.NoSuchElementException;
 
 /** The futex(2) operations behind {@link Futex}. */
 final class FutexCalls {
@@ -13,19 +13,35 @@ final class FutexCalls {
   private static final int FUTEX_WAIT_PRIVATE = 128;
   private static final int FUTEX_WAKE_PRIVATE = 129;
 
-  private static final MethodHandle SYSCALL =
-      linkWithoutErrno(
-          "syscall",
-          FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
-          Linker.Option.firstVariadicArg(1));
-
   /** The C library has no function for futex(2). 0: the number is not known. */
-  static final long FUTEX_NUMBER = futexNumber(System.getProperty("os.arch"));
+  private static final long FUTEX_NUMBER = futexNumber(System.getProperty("os.arch"));
+
+  private static final MethodHandle SYSCALL = link(); // null if futexes can't be used
 
   private FutexCalls() {}
 
+  static boolean isLinked() {
+    return SYSCALL != null;
+  }
+
+  @SuppressWarnings("restricted") // links native code
+  private static MethodHandle link() {
+    if (FUTEX_NUMBER == 0 || !System.getProperty("os.name").equals("Linux")) {
+      return null;
+    }
+    try {
+      Linker linker = Linker.nativeLinker();
+      return linker.downcallHandle(
+          linker.defaultLookup().findOrThrow("syscall"),
+          FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
+          Linker.Option.firstVariadicArg(1));
+    } catch (IllegalCallerException | UnsupportedOperationException | NoSuchElementException e) {
+      return null;
+    }
+  }
+
   /** See the table of system calls of each architecture in Linux. */
-  static long futexNumber(String architecture) {
+  private static long futexNumber(String architecture) {
     return switch (architecture) {
       case "amd64" -> 202;
       case "aarch64", "riscv64" -> 98;

@@ -1,4 +1,4 @@
-package org.ackmark.wal.io;
+package org.ackmark.wal.thread;
 
 /** Runs a blocking call uninterruptibly, for operations that must not be left incomplete. */
 public final class Uninterrupted {

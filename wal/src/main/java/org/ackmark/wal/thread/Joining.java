@@ -1,4 +1,4 @@
-package org.ackmark.wal.io;
+package org.ackmark.wal.thread;
 
 /**
  * Joins threads uninterruptibly, so that a file is never closed while a thread still uses it.
