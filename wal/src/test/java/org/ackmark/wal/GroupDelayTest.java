@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.wal.Harness.Background;
 import org.ackmark.wal.Harness.Hold;
+import org.ackmark.wal.commit.BatchListener;
 import org.ackmark.wal.sim.Operation.Kind;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.AfterEach;

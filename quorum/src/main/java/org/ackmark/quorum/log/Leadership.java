@@ -16,9 +16,9 @@ import org.ackmark.quorum.log.LogReply.Stands;
 import org.ackmark.quorum.log.Rules.Guard;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Timer;
-import org.ackmark.wal.BatchListener;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.WalFailedException;
+import org.ackmark.wal.commit.BatchListener;
 import org.ackmark.wal.thread.Uninterrupted;
 
 /**

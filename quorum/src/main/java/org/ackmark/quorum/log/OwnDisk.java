@@ -2,9 +2,9 @@ package org.ackmark.quorum.log;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import org.ackmark.wal.BatchListener;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.commit.BatchListener;
 import org.ackmark.wal.thread.Uninterrupted;
 
 /**

@@ -5,9 +5,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.ackmark.wal.AckListener;
-import org.ackmark.wal.BatchListener;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.commit.BatchListener;
 import org.ackmark.wal.thread.Uninterrupted;
 
 /**

@@ -12,7 +12,7 @@ import org.ackmark.quorum.net.NodeId;
  *     restored from a copy does not repeat a term. A count below 2³² is a plain number of starts
  * @param leader the number of the leader's node
  */
-public record Term(long count, int leader) implements Comparable<Term> {
+record Term(long count, int leader) implements Comparable<Term> {
   /** The term before the first start. */
   public static final Term NONE = new Term(0, 0);
 

@@ -13,11 +13,11 @@ import org.ackmark.quorum.net.BadMessageException;
 import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
 import org.ackmark.wal.CorruptLogException;
+import org.ackmark.wal.directory.ReplicaDirectory;
+import org.ackmark.wal.directory.WholeFile;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
-import org.ackmark.wal.io.ReplicaDirectory;
-import org.ackmark.wal.io.WholeFile;
 
 /**
  * Persists a replica's {@link TermState} and {@link Membership} in its log directory. The file is

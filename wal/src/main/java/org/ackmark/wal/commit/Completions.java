@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.ackmark.wal.AckListener;
-import org.ackmark.wal.BatchListener;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.thread.Joining;

@@ -5,10 +5,10 @@ import java.io.IOException;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalEngine;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.directory.ReplicaDirectory;
+import org.ackmark.wal.directory.UnfinishedCopy;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.ForwardingDisk;
-import org.ackmark.wal.io.ReplicaDirectory;
-import org.ackmark.wal.io.UnfinishedCopy;
 
 /** Implements {@link Wal#open} for the built-in log variants. Stateless. */
 public final class DefaultEngine implements WalEngine {

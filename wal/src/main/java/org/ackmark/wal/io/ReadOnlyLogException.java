@@ -3,8 +3,8 @@ package org.ackmark.wal.io;
 import java.io.IOException;
 
 /**
- * Thrown by a call that would change a {@linkplain ReplicaDirectory replica's directory} without
- * its replica. The directory is unchanged, and the log can still be read.
+ * Thrown by a call that would change a replica's directory without its replica. The directory is
+ * unchanged, and the log can still be read.
  */
 public class ReadOnlyLogException extends IOException {
   private static final long serialVersionUID = 1L;

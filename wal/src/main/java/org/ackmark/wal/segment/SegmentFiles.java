@@ -11,6 +11,7 @@ import java.util.Set;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.directory.WholeFile;
 import org.ackmark.wal.format.BadHeaderException;
 import org.ackmark.wal.format.SegmentHeader;
 import org.ackmark.wal.format.SegmentName;
@@ -18,7 +19,6 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.NoSpaceException;
-import org.ackmark.wal.io.WholeFile;
 
 /**
  * Creates and removes segment files. A new file is prepared under a temporary name, and is renamed

@@ -3,11 +3,11 @@ package org.ackmark.wal.segment;
 import java.io.IOException;
 import java.util.regex.Pattern;
 import org.ackmark.wal.Preallocation;
+import org.ackmark.wal.directory.WholeFile;
 import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.NoSpaceException;
-import org.ackmark.wal.io.WholeFile;
 
 /**
  * Creates spare segment files in advance for {@link Preallocation#PREPARED}. Each file is filled

@@ -3,12 +3,12 @@ package org.ackmark.wal.segment;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.ackmark.wal.directory.WholeFile;
 import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.NoSpaceException;
-import org.ackmark.wal.io.WholeFile;
 
 /**
  * Deletes retired segments in small steps. Freeing many blocks at once delays the syncs of commits,

@@ -7,8 +7,8 @@ import java.nio.ByteOrder;
 import java.nio.file.AccessDeniedException;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.directory.ReplicaDirectory;
 import org.ackmark.wal.io.Disk;
-import org.ackmark.wal.io.ReplicaDirectory;
 import org.ackmark.wal.segment.StoredLog;
 
 /**

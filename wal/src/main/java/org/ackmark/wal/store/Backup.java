@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.directory.ReplicaDirectory;
+import org.ackmark.wal.directory.UnfinishedCopy;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
-import org.ackmark.wal.io.ReplicaDirectory;
-import org.ackmark.wal.io.UnfinishedCopy;
 
 /**
  * Backs up a live log or store, and restores it. A backup is a directory with an ordinary log or
@@ -70,8 +70,7 @@ public final class Backup {
   public interface Finish {
     /**
      * Called when the contents are durable in the target, which is still locked and can't be
-     * opened. May write files whose names begin with {@link ReplicaDirectory#TERMS}, and must make
-     * them durable.
+     * opened. May write files whose names begin with {@code terms}, and must make them durable.
      *
      * @throws IOException to leave the restore unfinished
      */

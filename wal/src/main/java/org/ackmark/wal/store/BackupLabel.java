@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.ackmark.wal.CorruptLogException;
+import org.ackmark.wal.directory.WholeFile;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
-import org.ackmark.wal.io.WholeFile;
 
 /**
  * The file that says what a backup held when its last update finished. It shows whether records or

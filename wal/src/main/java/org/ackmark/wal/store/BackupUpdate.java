@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.UUID;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.directory.ReplicaDirectory;
+import org.ackmark.wal.directory.UnfinishedCopy;
 import org.ackmark.wal.io.Disk;
-import org.ackmark.wal.io.ReplicaDirectory;
-import org.ackmark.wal.io.UnfinishedCopy;
 import org.ackmark.wal.segment.StoredLog;
 import org.ackmark.wal.store.BackupSource.State;
 

@@ -13,11 +13,11 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalCounters;
+import org.ackmark.wal.directory.FailStopDisk;
+import org.ackmark.wal.directory.ReplicaDirectory;
 import org.ackmark.wal.io.Disk;
-import org.ackmark.wal.io.FailStopDisk;
 import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.io.ReadOnlyLogException;
-import org.ackmark.wal.io.ReplicaDirectory;
 import org.ackmark.wal.thread.Uninterrupted;
 
 /**
@@ -75,9 +75,9 @@ public final class LogStore implements KeyValue {
    * there. Blocks while it reads. If a crash interrupts the opening, the next recovery gives the
    * same result.
    *
-   * <p>In a {@linkplain ReplicaDirectory replica's directory}, a store over a single log can only
-   * be read. It changes no snapshot, and writes, {@link #snapshot} and {@link #clean} throw a
-   * {@link ReadOnlyLogException}.
+   * <p>In a replica's directory, a store over a single log can only be read. It changes no
+   * snapshot, and writes, {@link #snapshot} and {@link #clean} throw a {@link
+   * ReadOnlyLogException}.
    *
    * @param disk the directory of the store; {@link org.ackmark.wal.io.PosixDisk} implements it on
    *     the real file system

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.function.Consumer;
+import org.ackmark.wal.directory.WholeFile;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.LogFile;
-import org.ackmark.wal.io.WholeFile;
 
 /** A snapshot's file, which stays readable when its store deletes it. Calls block on disk I/O. */
 record OpenSnapshot(long lsn, LogFile file) implements Closeable {

@@ -9,9 +9,9 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.wal.directory.ReplicaDirectory;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
-import org.ackmark.wal.io.ReplicaDirectory;
 
 /**
  * Who besides its owner can read a log or store, by the modes of its directory and its files.

@@ -6,9 +6,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.directory.WholeFile;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
-import org.ackmark.wal.io.WholeFile;
 
 /**
  * Reads, writes and deletes the key-value store's snapshot files in the log directory. Files are

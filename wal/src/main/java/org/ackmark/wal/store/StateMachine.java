@@ -2,10 +2,10 @@ package org.ackmark.wal.store;
 
 import java.io.IOException;
 import java.util.List;
+import org.ackmark.wal.directory.WholeFile;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
-import org.ackmark.wal.io.WholeFile;
 
 /**
  * A key-value state machine driven by an external log. Applies the log's records in memory, and can

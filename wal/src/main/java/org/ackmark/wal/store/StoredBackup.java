@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.ackmark.wal.CorruptLogException;
+import org.ackmark.wal.directory.ReplicaDirectory;
+import org.ackmark.wal.directory.UnfinishedCopy;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
-import org.ackmark.wal.io.ReplicaDirectory;
-import org.ackmark.wal.io.UnfinishedCopy;
 import org.ackmark.wal.segment.StoredLog;
 
 /**

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.wal.ForwardingWal;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
-import org.ackmark.wal.io.ReplicaDirectory;
+import org.ackmark.wal.directory.ReplicaDirectory;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Test;

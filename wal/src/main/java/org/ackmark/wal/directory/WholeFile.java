@@ -1,7 +1,10 @@
-package org.ackmark.wal.io;
+package org.ackmark.wal.directory;
 
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.LogFile;
 
 /**
  * Writes a file atomically: writes and syncs a temporary file, renames it, and syncs the directory.

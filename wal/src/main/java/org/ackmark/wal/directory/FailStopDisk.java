@@ -1,6 +1,10 @@
-package org.ackmark.wal.io;
+package org.ackmark.wal.directory;
 
 import java.io.IOException;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.ForwardingDisk;
+import org.ackmark.wal.io.LogFile;
 
 /**
  * A fail-stop wrapper for a directory shared by several writers, such as a log and a key-value

@@ -1,4 +1,6 @@
-package org.ackmark.wal;
+package org.ackmark.wal.commit;
+
+import org.ackmark.wal.Wal;
 
 /**
  * Marks a {@link Wal} whose records are acknowledged as soon as {@link Wal#durableLsn} covers them.

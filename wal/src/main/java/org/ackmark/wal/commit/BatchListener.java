@@ -1,4 +1,7 @@
-package org.ackmark.wal;
+package org.ackmark.wal.commit;
+
+import org.ackmark.wal.AckListener;
+import org.ackmark.wal.WalOptions;
 
 /**
  * A non-blocking acknowledgement listener for the last record of a batch. Registering it signals to

@@ -1,7 +1,8 @@
-package org.ackmark.wal.io;
+package org.ackmark.wal.directory;
 
 import java.io.IOException;
 import java.util.List;
+import org.ackmark.wal.io.Disk;
 
 /**
  * The empty files that mark a directory while a log is copied into it. Without them, a part of a

@@ -1,4 +1,4 @@
-package org.ackmark.wal.io;
+package org.ackmark.wal.directory;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
+import org.ackmark.wal.io.Disk;
+import org.ackmark.wal.io.FileMethod;
+import org.ackmark.wal.io.LogFile;
 
 /**
  * Protects the directory of a replica. A record that is appended there without the replicated log
