@@ -3,13 +3,13 @@ package org.ackmark.quorum.log;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.OptionalLong;
+import org.ackmark.wal.directory.SnapshotCopies;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.ForwardingDisk;
 import org.ackmark.wal.io.ForwardingFile;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.NoSpaceException;
-import org.ackmark.wal.store.SnapshotCopies;
 
 /**
  * The copy of a snapshot that a replica is receiving. Each part is checked when it arrives, so that

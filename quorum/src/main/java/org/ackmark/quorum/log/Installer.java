@@ -10,9 +10,9 @@ import java.util.OptionalLong;
 import org.ackmark.quorum.log.LogReply.Wants;
 import org.ackmark.quorum.log.Rules.Guard;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.directory.SnapshotCopies;
 import org.ackmark.wal.io.NoSpaceException;
 import org.ackmark.wal.store.CorruptSnapshotException;
-import org.ackmark.wal.store.SnapshotCopies;
 
 /**
  * Reads and installs snapshots for a lagging replica. A replica needs a snapshot when the log

@@ -19,10 +19,10 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.directory.FailStopDisk;
 import org.ackmark.wal.directory.ReplicaDirectory;
+import org.ackmark.wal.directory.SnapshotCopies;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.store.Backup;
 import org.ackmark.wal.store.LogOpener;
-import org.ackmark.wal.store.SnapshotCopies;
 
 /**
  * One replica of a replicated log, consisting of a local write-ahead log and a persistent record of
@@ -82,7 +82,7 @@ public final class Replica implements Service, Closeable {
   static Replica open(Disk disk, LogOpener opener, boolean snapshots, Workers workers, Rules rules)
       throws IOException {
     Disk shared = new FailStopDisk(disk);
-    SnapshotCopies copies = new SnapshotCopies(shared);
+    SnapshotCopies copies = SnapshotCopies.in(shared);
     IncomingSnapshot incoming = new IncomingSnapshot(copies);
     Disk preferred = snapshots ? incoming.givingWay(shared) : shared;
     boolean hadSegment = ReplicaFiles.holdsSegment(shared);

@@ -8,10 +8,10 @@ import org.ackmark.quorum.log.Rules.Guard;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.directory.SnapshotCopies;
 import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.store.Backup;
-import org.ackmark.wal.store.SnapshotCopies;
 
 /** Gives a directory its first term file, and checks the file when a replica opens. */
 final class ReplicaFiles {
@@ -74,7 +74,7 @@ final class ReplicaFiles {
   }
 
   static boolean holdsSnapshot(Disk disk, Wal log) throws IOException {
-    return !new SnapshotCopies(disk).lsns(log).isEmpty();
+    return !SnapshotCopies.in(disk).lsns(log).isEmpty();
   }
 
   static void prepareReplacement(Disk disk, NodeId lost, Rules rules) throws IOException {

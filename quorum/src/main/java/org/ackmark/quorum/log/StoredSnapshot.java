@@ -14,11 +14,10 @@ import java.util.function.LongSupplier;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.directory.ReplicaDirectory;
+import org.ackmark.wal.directory.SnapshotCopies;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.store.CorruptSnapshotException;
-import org.ackmark.wal.store.SnapshotCopies;
-import org.ackmark.wal.store.StoreRecord;
 
 /**
  * Knows which snapshot in a replica's directory can stand for discarded records. It checks the file
@@ -73,7 +72,7 @@ final class StoredSnapshot {
     this.clockNs = clockNs;
     this.disk = disk;
     this.log = log;
-    this.copies = new SnapshotCopies(UnreadableFileException.thrownBy(disk));
+    this.copies = SnapshotCopies.in(UnreadableFileException.thrownBy(disk));
     this.background = background;
     this.marked = disk.list().contains(ReplicaDirectory.STORE_MARK);
     examine(0);
@@ -107,7 +106,7 @@ final class StoredSnapshot {
   synchronized boolean isOfStore() throws IOException {
     if (!marked) {
       sampled = log.writtenLsn() >= log.firstLsn();
-      storeRecords = StoreRecord.isFormatOf(log);
+      storeRecords = copies.holdsStoreRecords(log);
     }
     return wasOfStore();
   }

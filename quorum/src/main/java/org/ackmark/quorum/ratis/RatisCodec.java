@@ -10,7 +10,6 @@ import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.Change;
 import org.ackmark.wal.store.Entry;
 import org.ackmark.wal.store.StateMachine;
-import org.ackmark.wal.store.StoreRecord;
 import org.ackmark.wal.store.Versioned;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -38,7 +37,7 @@ final class RatisCodec {
   private RatisCodec() {}
 
   static Message write(Batch batch) {
-    return message(StoreRecord.encode(batch));
+    return message(batch.toRecord());
   }
 
   static Message read(Bytes key) {
@@ -57,7 +56,7 @@ final class RatisCodec {
   }
 
   static Batch batch(long index, ByteString record) throws IOException {
-    return StoreRecord.decode(index, record.asReadOnlyByteBuffer());
+    return Batch.fromRecord(index, record.asReadOnlyByteBuffer());
   }
 
   static Message answer(ByteString query, StateMachine state) {

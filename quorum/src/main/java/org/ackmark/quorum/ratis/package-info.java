@@ -9,8 +9,8 @@
  *
  * <p>Ratis provides consensus, log, transport and membership. This package provides the state and
  * its snapshots ({@link org.ackmark.wal.store.StateMachine}), the format of the log records ({@link
- * org.ackmark.wal.store.StoreRecord}), and the durability guarantees of Ratis' sync modes ({@link
- * org.ackmark.quorum.ratis.RatisSync}). The Raft log is the store's only write-ahead log.
+ * org.ackmark.wal.store.Batch#toRecord}), and the durability guarantees of Ratis' sync modes
+ * ({@link org.ackmark.quorum.ratis.RatisSync}). The Raft log is the store's only write-ahead log.
  *
  * <p>No other package depends on Ratis, which is an optional dependency. Users of this package must
  * put {@code ratis-client}, {@code ratis-server}, {@code ratis-grpc}, {@code ratis-metrics-default}

@@ -20,9 +20,9 @@ import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.sim.LinkQuality;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.directory.SnapshotCopies;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
-import org.ackmark.wal.store.SnapshotCopies;
 import org.ackmark.wal.store.StateMachine;
 
 /**
@@ -338,7 +338,7 @@ final class DamageSchedule {
   /** Reads the file itself, whatever the replica says. */
   private long snapshotLsn(NodeId id) throws IOException {
     SimDisk disk = logs.node(id).disk("log");
-    long lsn = new SnapshotCopies(disk).newestLsn();
+    long lsn = SnapshotCopies.in(disk).newestLsn();
     if (lsn > 0) {
       new StateMachine().load(lsn, disk, SimDamage.snapshotName(lsn));
     }

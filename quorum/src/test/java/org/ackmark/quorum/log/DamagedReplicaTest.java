@@ -23,6 +23,7 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.log.Rules.Guard;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.directory.ReplicaDirectory;
+import org.ackmark.wal.directory.SnapshotCopies;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.segment.StoredLog;
 import org.ackmark.wal.sim.CrashClass;
@@ -30,7 +31,6 @@ import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.CorruptSnapshotException;
 import org.ackmark.wal.store.LogStore;
-import org.ackmark.wal.store.SnapshotCopies;
 import org.ackmark.wal.store.StoreOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -251,8 +251,7 @@ class DamagedReplicaTest {
     logs.stop(BYZANTIUM);
     put(2);
     snapshot();
-    new SnapshotCopies(disk())
-        .write(5, 0, new SnapshotCopies(log.directory().get()).read(5, 0, 999));
+    SnapshotCopies.in(disk()).write(5, 0, SnapshotCopies.in(log.directory().get()).read(5, 0, 999));
     TermFile.Content stored = new TermFile(disk()).load().orElseThrow();
     new TermFile(disk()).store(stored.terms().installing(5), stored.membership());
     damage(damage, "snapshot");

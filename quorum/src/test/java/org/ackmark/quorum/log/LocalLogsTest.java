@@ -34,6 +34,7 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.directory.SnapshotCopies;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.ForwardingDisk;
@@ -45,7 +46,6 @@ import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.LogOpener;
 import org.ackmark.wal.store.LogStore;
-import org.ackmark.wal.store.SnapshotCopies;
 import org.ackmark.wal.store.StoreOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -353,7 +353,7 @@ class LocalLogsTest {
         while (logs.follower(CYRENE).log().firstLsn() <= 300L * incarnation) {
           Thread.sleep(1); // it forgets when it has the snapshot; the time limit ends this
         }
-        assertEquals(300L * incarnation, new SnapshotCopies(disks.get(CYRENE)).newestLsn());
+        assertEquals(300L * incarnation, SnapshotCopies.in(disks.get(CYRENE)).newestLsn());
       }
     }
   }

@@ -19,12 +19,12 @@ import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Seeds;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.directory.SnapshotCopies;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.LogOpener;
 import org.ackmark.wal.store.LogStore;
-import org.ackmark.wal.store.SnapshotCopies;
 import org.ackmark.wal.store.StoreOptions;
 import org.junit.jupiter.api.Test;
 
@@ -198,7 +198,7 @@ class ReplicaCrashTest {
       }
       assertEquals(20, store.snapshot());
     }
-    return new SnapshotCopies(disk).read(20, 0, 1 << 20);
+    return SnapshotCopies.in(disk).read(20, 0, 1 << 20);
   }
 
   static void install(Replica replica, ByteBuffer snapshot) throws Exception {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.NodeId;
+import org.ackmark.wal.directory.SnapshotCopies;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.NoSpaceException;
@@ -25,7 +26,6 @@ import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.LogStore;
-import org.ackmark.wal.store.SnapshotCopies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,10 +158,10 @@ class SnapshotTroubleTest {
   @Test
   void shouldGiveTheSpaceOfAnIncompleteCopyToTheLog() throws Exception {
     leaveCyreneBehind(40, 1000);
-    ByteBuffer whole = new SnapshotCopies(logs.node(ATHENS).disk("log")).read(40, 0, 1 << 20);
+    ByteBuffer whole = SnapshotCopies.in(logs.node(ATHENS).disk("log")).read(40, 0, 1 << 20);
     for (boolean complete : new boolean[] {false, true}) {
       SimDisk disk = new SimDisk("tight");
-      SnapshotCopies copies = new SnapshotCopies(disk);
+      SnapshotCopies copies = SnapshotCopies.in(disk);
       IncomingSnapshot incoming = new IncomingSnapshot(copies);
       ByteBuffer bytes = complete ? whole : whole.slice(0, 30_000);
       incoming.take(new LogRequest.Part(40, 0, bytes, complete));

@@ -1,9 +1,7 @@
 package org.ackmark.wal.spi;
 
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 import org.ackmark.wal.commit.Closing;
-import org.ackmark.wal.thread.Uninterrupted;
 
 /**
  * Lets one thread at a time call a {@link GroupedLog.Store}, and closes the store once. Calls hold

@@ -132,7 +132,7 @@ final class BackupUpdate {
           || (directory.isPresent()
               && directory.get().list().contains(ReplicaDirectory.STORE_MARK))) {
         throw SnapshotFiles.missing(now.firstLsn());
-      } else if (directory.isEmpty() && StoreRecord.isFormatOf(log)) {
+      } else if (directory.isEmpty() && Author.of(log) == Author.STORE) {
         throw new IOException(
             "the log is a store's, but its class hides the directory with the snapshot; back up the"
                 + " LogStore, or let the class extend ForwardingWal");

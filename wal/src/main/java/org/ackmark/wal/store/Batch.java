@@ -1,5 +1,6 @@
 package org.ackmark.wal.store;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -73,9 +74,25 @@ public final class Batch {
     return changes;
   }
 
-  /** Size in bytes of the record that holds this batch; at most {@link StoreRecord#MAX_BYTES}. */
+  /** Size in bytes of the record that holds this batch; at most 64 MiB. */
   public int encodedBytes() {
     return encodedBytes;
+  }
+
+  /** Returns this batch as a store logs it, for the log of a {@link StateMachine}. */
+  public ByteBuffer toRecord() {
+    return StoreRecord.encode(this);
+  }
+
+  /**
+   * Decodes a record. The buffer's position does not change, and the batch keeps no reference to
+   * the buffer.
+   *
+   * @param lsn the record's LSN, for the error message
+   * @throws CorruptRecordException unless {@link #toRecord} could have written the record
+   */
+  public static Batch fromRecord(long lsn, ByteBuffer record) throws CorruptRecordException {
+    return StoreRecord.decode(lsn, record);
   }
 
   @Override

@@ -1,11 +1,9 @@
 package org.ackmark.wal.store;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
-import org.ackmark.wal.Wal;
 
 /**
  * Encodes and decodes a batch of key-value changes as one log record. Integers are little-endian.
@@ -24,9 +22,9 @@ import org.ackmark.wal.Wal;
  * whole or not at all. Lengths are checked before anything is allocated. The log protects the bytes
  * with its own checksum; the checks here detect records that another program appended.
  */
-public final class StoreRecord {
+final class StoreRecord {
   /** The largest record that a log takes: 64 MiB. */
-  public static final int MAX_BYTES = 64 << 20;
+  static final int MAX_BYTES = 64 << 20;
 
   private static final byte BATCH = 5;
 
@@ -37,7 +35,7 @@ public final class StoreRecord {
   private StoreRecord() {}
 
   /** Encodes a batch as a record that can be appended. */
-  public static ByteBuffer encode(Batch batch) {
+  static ByteBuffer encode(Batch batch) {
     return encode(cells(batch));
   }
 
@@ -90,22 +88,8 @@ public final class StoreRecord {
         + value;
   }
 
-  /**
-   * Decodes a record. The buffer's position does not change, and the batch keeps no reference to
-   * the buffer.
-   *
-   * @param lsn the record's LSN, for the error message
-   * @throws CorruptRecordException unless {@link #encode} could have written the record
-   */
-  public static Batch decode(long lsn, ByteBuffer record) throws CorruptRecordException {
+  static Batch decode(long lsn, ByteBuffer record) throws CorruptRecordException {
     return new Batch(Arrays.stream(cells(lsn, record)).map(Cells::change).toList());
-  }
-
-  /**
-   * Whether the log has written records, and the first few are all a store's. Blocks on disk I/O.
-   */
-  public static boolean isFormatOf(Wal log) throws IOException {
-    return Author.of(log) == Author.STORE;
   }
 
   /** Like {@link #decode}, but returns the changes as cells. */

@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.directory.SnapshotCopies;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Test;
@@ -30,9 +31,9 @@ class SnapshotCopiesTest {
   }
 
   private static SimDisk withCopy(int partBytes) throws Exception {
-    SnapshotCopies from = new SnapshotCopies(withSnapshot());
+    SnapshotCopies from = SnapshotCopies.in(withSnapshot());
     SimDisk disk = new SimDisk("to");
-    SnapshotCopies to = new SnapshotCopies(disk);
+    SnapshotCopies to = SnapshotCopies.in(disk);
     long offset = 0;
     while (offset < from.sizeBytes(RECORDS)) {
       ByteBuffer part = from.read(RECORDS, offset, partBytes);
@@ -46,10 +47,10 @@ class SnapshotCopiesTest {
   @Test
   void shouldShowACopyToNobodyBeforeItIsPublishedAndKeepItThen() throws Exception {
     SimDisk disk = withCopy(100);
-    assertEquals(0, new SnapshotCopies(disk).newestLsn());
-    new SnapshotCopies(disk).publish(RECORDS);
+    assertEquals(0, SnapshotCopies.in(disk).newestLsn());
+    SnapshotCopies.in(disk).publish(RECORDS);
     SimDisk found = disk.crashLosingAll(CrashClass.POWER);
-    assertEquals(RECORDS, new SnapshotCopies(found).newestLsn());
+    assertEquals(RECORDS, SnapshotCopies.in(found).newestLsn());
   }
 
   // Who hears of it forgets the records that it stands for.
@@ -57,15 +58,15 @@ class SnapshotCopiesTest {
   void shouldReportNoSnapshotWhoseNameACrashTakesBack() throws Exception {
     SimDisk disk = withCopy(1 << 20);
     disk.rename(SnapshotName.temporary(RECORDS), SnapshotName.of(RECORDS)); // as a store does
-    assertEquals(RECORDS, new SnapshotCopies(disk).newestLsn());
+    assertEquals(RECORDS, SnapshotCopies.in(disk).newestLsn());
     SimDisk found = disk.crashLosingAll(CrashClass.POWER);
-    assertEquals(RECORDS, new SnapshotCopies(found).newestLsn());
+    assertEquals(RECORDS, SnapshotCopies.in(found).newestLsn());
   }
 
   @Test
   void shouldRefuseACopyThatIsNotWhole() throws Exception {
-    SnapshotCopies from = new SnapshotCopies(withSnapshot());
-    SnapshotCopies to = new SnapshotCopies(new SimDisk("to"));
+    SnapshotCopies from = SnapshotCopies.in(withSnapshot());
+    SnapshotCopies to = SnapshotCopies.in(new SimDisk("to"));
     to.write(RECORDS, 0, from.read(RECORDS, 0, 100));
     assertThrows(CorruptSnapshotException.class, () -> to.seal(RECORDS));
     assertThrows(NoSuchFileException.class, () -> from.read(RECORDS + 1, 0, 100));
@@ -75,7 +76,7 @@ class SnapshotCopiesTest {
   void shouldNotDeleteASnapshotForACopyThatIsGone() throws Exception {
     SimDisk disk = new SimDisk("replica");
     Backups.touch(disk, SnapshotName.of(1));
-    new SnapshotCopies(disk).publish(2);
+    SnapshotCopies.in(disk).publish(2);
     assertEquals(List.of(SnapshotName.of(1)), disk.list());
   }
 
@@ -87,7 +88,7 @@ class SnapshotCopiesTest {
       String name = SnapshotName.of(large.snapshot());
       disk.corrupt(name, disk.entry(name).sizeBytes() - 1, 0);
     }
-    SnapshotCopies.Check check = new SnapshotCopies(disk).check(1);
+    SnapshotCopies.Check check = SnapshotCopies.in(disk).check(1);
     assertFalse(check.advance());
     assertThrows(CorruptSnapshotException.class, check::advance);
   }

@@ -6,7 +6,6 @@ import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.store.Bytes;
-import org.ackmark.wal.store.StoreRecord;
 
 /**
  * Verifies the records replayed from a log against the expected records of a {@link RecordScript}.
@@ -65,7 +64,7 @@ final class RecordCheck implements RecordVisitor {
 
   private FaultException fault(long lsn, ByteBuffer record) {
     for (int generation = 0; generation <= script.resumptions().size(); generation++) {
-      if (record.equals(StoreRecord.encode(script.batch(lsn, generation)))) {
+      if (record.equals(script.batch(lsn, generation).toRecord())) {
         return new FaultException(
             ContentFault.PHANTOM,
             "lsn=" + lsn + " contains a record that had been removed by truncation");

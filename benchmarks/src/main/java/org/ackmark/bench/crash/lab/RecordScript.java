@@ -13,7 +13,6 @@ import java.util.SplittableRandom;
 import org.ackmark.wal.store.Batch;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.Change;
-import org.ackmark.wal.store.StoreRecord;
 
 /**
  * Generates the deterministic sequence of records that a crash test writes to a key-value store.
@@ -174,7 +173,7 @@ public record RecordScript(
   public ByteBuffer record(long lsn) {
     return numbered
         ? new NumberedRecord(lsn, lsn - 1).encode(this, generation(lsn))
-        : StoreRecord.encode(batch(lsn));
+        : batch(lsn).toRecord();
   }
 
   public int recordBytes(long lsn) {

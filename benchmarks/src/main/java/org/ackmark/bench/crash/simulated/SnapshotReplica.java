@@ -6,9 +6,9 @@ import org.ackmark.bench.crash.lab.AcknowledgedRecords;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.directory.SnapshotCopies;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
-import org.ackmark.wal.store.SnapshotCopies;
 
 /**
  * Crash-tests the transfer of a snapshot to a replica. A replica that lags behind receives the
@@ -36,14 +36,14 @@ record SnapshotReplica(
    * @param sender a disk that does not change meanwhile
    */
   void of(SimDisk sender) throws IOException, InterruptedException {
-    SnapshotCopies from = new SnapshotCopies(sender);
+    SnapshotCopies from = SnapshotCopies.in(sender);
     long lsn = from.newestLsn();
     if (lsn == 0) {
       return;
     }
     try (Wal log = Wal.open(disk, subject.options())) {
       write(log, random(Math.min(MAX_OWN_RECORDS, lsn)));
-      SnapshotCopies own = new SnapshotCopies(disk);
+      SnapshotCopies own = SnapshotCopies.in(disk);
       copy(from, own, lsn);
       own.seal(lsn);
       disk.hook(operation -> {
@@ -83,7 +83,7 @@ record SnapshotReplica(
     SimDisk found =
         seed % 2 == 0 ? disk.crashLosingAll(CrashClass.POWER) : disk.crash(CrashClass.POWER, seed);
     try (Wal log = Wal.open(found, subject.options())) {
-      complete(log, new SnapshotCopies(found), lsn);
+      complete(log, SnapshotCopies.in(found), lsn);
     } catch (IOException | RuntimeException e) {
       // the checker reports it when it opens the store
     }

@@ -11,7 +11,6 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.SimDisk;
-import org.ackmark.wal.store.StoreRecord;
 import org.junit.jupiter.api.Test;
 
 /** Each kind of wrong content is detected and classified. */
@@ -53,7 +52,7 @@ class InspectionTest {
   @Test
   void shouldDetectWrongBytes() throws Exception {
     List<ByteBuffer> records = new java.util.ArrayList<>(records(1, 20));
-    records.set(4, StoreRecord.encode(new RecordScript(1, 40).batch(5)));
+    records.set(4, new RecordScript(1, 40).batch(5).toRecord());
 
     assertEquals(ContentFault.WRONG_BYTES, inspected(records).fault());
   }
