@@ -23,6 +23,7 @@
     <module>wal/mmap</module>
     <module>wal/powerloss</module>
     <module>quorum</module>
+    <module>quorum/ratis</module>
     <module>quorum/bom</module>
   </modules>
 
@@ -123,6 +124,11 @@
       <dependency>
         <groupId>org.ackmark</groupId>
         <artifactId>ackmark-quorum</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ackmark</groupId>
+        <artifactId>ackmark-ratis</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -307,6 +313,10 @@
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
+          <configuration>
+            <!-- Tests are compiled and run on the class path. The example project tries the module path. -->
+            <useModulePath>false</useModulePath>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
@@ -327,6 +337,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <argLine>${ackmark.test-jvm}</argLine>
+            <useModulePath>false</useModulePath>
             <groups>${ackmark.integration-tests}</groups>
             <forkCount>${ackmark.forks}</forkCount>
             <runOrder>alphabetical</runOrder> <!-- the default differs between machines -->
@@ -379,6 +390,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <argLine>${ackmark.test-jvm}</argLine>
+            <useModulePath>false</useModulePath>
             <groups>${ackmark.unit-tests}</groups>
             <!-- With a broken log, many tests would each wait until their timeout. -->
             <skipAfterFailureCount>10</skipAfterFailureCount>
@@ -676,8 +688,6 @@
               <!-- A first sentence says what a method returns; tags that repeat it are not missing. -->
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
-              <!-- On the class path: a jar of Ratis has a name that is none for a module. -->
-              <legacyMode>true</legacyMode>
               <!-- The plugin would ask the network where the JDK's pages are; the tool knows it. -->
               <detectJavaApiLink>false</detectJavaApiLink>
             </configuration>

@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>org.ackmark</groupId>
+      <artifactId>ackmark-ratis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ackmark</groupId>
       <artifactId>ackmark-results</artifactId>
     </dependency>
     <dependency>
@@ -87,22 +91,6 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-grpc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-metrics-default</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-server</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>

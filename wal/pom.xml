@@ -78,20 +78,21 @@
   </profiles>
 
   <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <configuration>
+            <!-- The plugin would also show the packages that are exported only to the module of the replicas. -->
+            <excludePackageNames>org.ackmark.wal.commit,org.ackmark.wal.directory,org.ackmark.wal.format,org.ackmark.wal.thread</excludePackageNames>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <execution>
-            <id>default-jar</id>
-            <configuration>
-              <archive>
-                <manifestEntries>
-                  <Automatic-Module-Name>org.ackmark.wal</Automatic-Module-Name>
-                </manifestEntries>
-              </archive>
-            </configuration>
-          </execution>
           <!-- The contract of a log, for tests of logs in other modules. -->
           <execution>
             <id>contract</id>

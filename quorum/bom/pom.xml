@@ -37,6 +37,11 @@
         <artifactId>ackmark-quorum</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.ackmark</groupId>
+        <artifactId>ackmark-ratis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- A project that uses Ackmark's log, store and replicas, and a file system that loses power in its tests.
-     `mvn verify` compiles and runs it. -->
+     `mvn verify` compiles it, and runs it on the class path and on the module path. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -143,6 +143,31 @@
                 <argument>org.example.Example</argument>
                 <argument>mmap-group</argument>
                 <argument>${project.build.directory}/data/mmap-group</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>module-path</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>java</executable>
+              <arguments>
+                <argument>--enable-native-access=org.ackmark.wal,org.jnrproject.jffi</argument>
+                <!-- Only for the mmap variants. Chronicle's jars don't say which modules they need. -->
+                <argument>--add-modules=ALL-MODULE-PATH,ALL-DEFAULT</argument>
+                <argument>--add-exports=java.base/sun.nio.ch=chronicle.core</argument>
+                <argument>--add-opens=java.base/java.lang.reflect=chronicle.core</argument>
+                <argument>--sun-misc-unsafe-memory-access=allow</argument>
+                <argument>--add-exports=java.base/jdk.internal.ref=chronicle.core</argument>
+                <argument>--module-path</argument>
+                <modulepath/>
+                <argument>--module</argument>
+                <argument>org.example/org.example.Example</argument>
+                <argument>mmap-group</argument>
+                <argument>${project.build.directory}/data/module-path</argument>
               </arguments>
             </configuration>
           </execution>

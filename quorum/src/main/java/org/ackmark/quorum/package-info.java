@@ -3,9 +3,7 @@
  * the resulting guarantees.
  *
  * <p>Applications use {@link org.ackmark.quorum.log.QuorumWal} for a replicated log, with the
- * transports of {@code tcp} or {@code net}. {@code register} and {@code ratis} are other replicated
- * stores. The packages {@code amnesia}, {@code check}, {@code predict} and {@code sim} serve
- * Ackmark's own tests and commands. They are internal, although their public signatures stay
- * compatible.
+ * transports of {@code tcp} or {@code net}. {@code register} is another replicated store. {@code
+ * sim} runs replicas in a simulation, and {@code check} checks their histories.
  */
 package org.ackmark.quorum;

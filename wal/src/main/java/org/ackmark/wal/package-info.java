@@ -22,10 +22,9 @@
  *   <li>{@link org.ackmark.wal.store}, for the key-value store and for backups
  *   <li>{@link org.ackmark.wal.spi}, to benchmark and crash-test a log of your own
  *   <li>{@link org.ackmark.wal.sim}, to test on a simulated disk
- *   <li>the disks and exceptions of {@link org.ackmark.wal.io}
+ *   <li>{@link org.ackmark.wal.io}, for disks and their exceptions
  * </ul>
  *
- * <p>The packages {@code commit}, {@code format} and {@code segment} are internal, and so is {@code
- * WalEngine}. Their public signatures stay compatible, but you should not need them.
+ * <p>The module exports only these. Its other packages are internal, and may change in any release.
  */
 package org.ackmark.wal;

@@ -31,7 +31,8 @@ class ContributorPagesTest {
 
   private static List<String> unknownClasses(String text) throws IOException {
     Set<String> files = new HashSet<>();
-    for (String module : List.of("wal", "wal/powerloss", "quorum", "results", "benchmarks")) {
+    for (String module :
+        List.of("wal", "wal/powerloss", "quorum", "quorum/ratis", "results", "benchmarks")) {
       try (Stream<Path> all = Files.walk(ROOT.resolve(module).resolve("src"))) {
         all.forEach(file -> files.add(file.getFileName().toString()));
       }

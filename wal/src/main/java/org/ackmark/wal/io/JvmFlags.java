@@ -12,8 +12,17 @@ final class JvmFlags {
     return "--enable-native-access=" + name(JvmFlags.class.getModule());
   }
 
+  /** Returns the flag that makes the jars on the module path available, as advice; or nothing. */
+  static String toResolveLibraries() {
+    return JvmFlags.class.getModule().isNamed()
+        ? ", and start the JVM with --add-modules=ALL-MODULE-PATH,ALL-DEFAULT"
+        : "";
+  }
+
   /** Returns the flags without which chronicle-bytes can't map files, and which are missing. */
   static List<String> missingToMap() {
+    // A build tool leaves optional jars on the class path, which a module does not read by itself.
+    JvmFlags.class.getModule().addReads(ClassLoader.getSystemClassLoader().getUnnamedModule());
     Module jdk = Object.class.getModule();
     Module library = UnsafeMemory.class.getModule();
     List<String> missing = new ArrayList<>();

@@ -60,7 +60,9 @@ final class MappedLogFile implements LogFile {
       file.close();
       throw new IOException(
           "memory-mapped files need the chronicle-bytes library; add a dependency on"
-              + " org.ackmark:ackmark-wal-mmap ("
+              + " org.ackmark:ackmark-wal-mmap"
+              + JvmFlags.toResolveLibraries()
+              + " ("
               + e
               + ")",
           e);

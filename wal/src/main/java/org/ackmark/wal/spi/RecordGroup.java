@@ -15,6 +15,8 @@ public final class RecordGroup {
   private int[] offsets = new int[INITIAL_RECORDS + 1]; // of each record, and of the end
   private int size;
 
+  RecordGroup() {}
+
   void add(ByteBuffer record) {
     int start = byteCount();
     int end = Math.addExact(start, record.remaining());

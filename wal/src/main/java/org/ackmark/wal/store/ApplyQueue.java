@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import org.ackmark.wal.AcknowledgesByWatermark;
 import org.ackmark.wal.Wal;
-import org.ackmark.wal.commit.AcknowledgesByWatermark;
 
 /**
  * Queues key-value writes that have been appended to the log, and applies them to the visible state

@@ -8,9 +8,9 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.ackmark.wal.AcknowledgesByWatermark;
 import org.ackmark.wal.Seeds;
 import org.ackmark.wal.Wal;
-import org.ackmark.wal.commit.AcknowledgesByWatermark;
 import org.junit.jupiter.api.Test;
 
 /** Drives the queue from one thread, over a log whose watermark the test moves. */

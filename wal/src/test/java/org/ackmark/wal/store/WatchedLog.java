@@ -10,9 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.wal.AckListener;
+import org.ackmark.wal.AcknowledgesByWatermark;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
-import org.ackmark.wal.commit.AcknowledgesByWatermark;
 
 /**
  * Stands between a store and its log and notes what was appended at which LSN, and what the log has

@@ -16,7 +16,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.ackmark.wal.store.Bytes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * How many syncs a commit costs under each setting: counted by the JDK, and by Ratis where it
  * counts. Whether a setting waits for them: {@link FlushIT}.
  */
-@Tag("alone")
 class SyncCountIT {
   /** Of one after the other; four times as many of those with others outstanding. */
   private static final int COMMITS = Integer.getInteger("quorum.ratis.commits", 25);

@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import org.ackmark.wal.store.Bytes;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * replica is enough, since it is its own majority.
  */
 @Execution(ExecutionMode.CONCURRENT) // they mostly wait, for elections and timeouts
-@Tag("alone")
 class FlushIT {
   @TempDir Path directory;
 

@@ -1,6 +1,4 @@
-package org.ackmark.wal.commit;
-
-import org.ackmark.wal.Wal;
+package org.ackmark.wal;
 
 /**
  * Marks a {@link Wal} whose records are acknowledged as soon as {@link Wal#durableLsn} covers them.

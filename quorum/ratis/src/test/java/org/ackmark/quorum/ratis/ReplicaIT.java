@@ -27,7 +27,6 @@ import org.ackmark.wal.store.Entry;
 import org.ackmark.wal.store.Versioned;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -37,7 +36,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas that go, come back, and are opened wrongly. */
 @Execution(ExecutionMode.CONCURRENT) // they mostly wait, for elections and timeouts
-@Tag("alone")
 class ReplicaIT {
   private static final Bytes A = Bytes.utf8("a");
 

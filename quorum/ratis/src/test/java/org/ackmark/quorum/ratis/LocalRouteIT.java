@@ -16,14 +16,12 @@ import java.util.concurrent.ExecutionException;
 import org.ackmark.wal.store.Batch;
 import org.ackmark.wal.store.Bytes;
 import org.apache.ratis.protocol.Message;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which requests are handed to the replica in this process, and which go over the network. */
 @Timeout(120)
-@Tag("alone")
 class LocalRouteIT {
   private static final Bytes KEY = Bytes.utf8("k");
 

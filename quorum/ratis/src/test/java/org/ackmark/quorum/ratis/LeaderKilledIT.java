@@ -26,14 +26,12 @@ import org.ackmark.quorum.check.RegisterChecker;
 import org.ackmark.quorum.check.Verdict;
 import org.ackmark.wal.Seeds;
 import org.ackmark.wal.store.Bytes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The leader goes while clients write and read, and comes back. */
-@Tag("alone")
 class LeaderKilledIT {
   private static final int CLIENTS = 4;
   private static final int KEYS = 5;

@@ -18,7 +18,6 @@ import org.ackmark.wal.store.Entry;
 import org.ackmark.wal.store.Versioned;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -33,7 +32,6 @@ import org.junit.jupiter.params.provider.CsvSource;
   "3, DEFAULT, false",
   "5, LINEARIZABLE, false"
 })
-@Tag("alone")
 class RatisStoreIT {
   private static final Bytes A = Bytes.utf8("a");
   private static final Bytes B = Bytes.utf8("b");
