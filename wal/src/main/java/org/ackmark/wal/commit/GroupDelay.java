@@ -23,6 +23,7 @@ final class GroupDelay {
   private static final long RETURN_NS = 10_000_000;
 
   private final Progress progress;
+  private final Turnstile arrivals = new Turnstile();
   private final AppendRing ring;
   private final boolean pipelined;
   private final long fixedNs;
@@ -70,14 +71,16 @@ final class GroupDelay {
       return;
     }
     boolean first;
-    synchronized (this) {
-      long durableLsn = progress.durableLsn();
-      first = waiting.countAbove(durableLsn) == 0;
-      for (long each = Math.max(lsn - commits, durableLsn) + 1; each <= lsn; each++) {
-        waiting.add(each);
+    try (Turnstile _ = arrivals.enter()) {
+      synchronized (this) {
+        long durableLsn = progress.durableLsn();
+        first = waiting.countAbove(durableLsn) == 0;
+        for (long each = Math.max(lsn - commits, durableLsn) + 1; each <= lsn; each++) {
+          waiting.add(each);
+        }
+        noteSiblings();
+        awaited(lsn);
       }
-      noteSiblings();
-      awaited(lsn);
     }
     if (sleeper != null && (first || isFull())) { // a group without commits is always held
       wake();

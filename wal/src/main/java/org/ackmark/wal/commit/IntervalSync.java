@@ -31,6 +31,11 @@ final class IntervalSync extends NeverSync {
   private final long writeCapBytes;
   private final Thread syncer;
 
+  // The writers at a limit. They wait for a number of changes, which no truncation takes back.
+  private final Waiters held = new Waiters();
+  private final Epoch unbroken = new Epoch();
+  private final Waiters.Settled changed = seen -> seen != this.changes;
+
   private volatile long syncedBytes; // total written when the last successful sync began
 
   // guarded by this
@@ -39,7 +44,8 @@ final class IntervalSync extends NeverSync {
   private long unsyncedSinceNs = NONE; // first acknowledgement after that
   private boolean idle;
   private boolean hurried;
-  private boolean closed;
+  private volatile boolean closed;
+  private volatile long changes; // syncs, and the syncer's end
 
   IntervalSync(LogCore core) {
     super(core);
@@ -87,17 +93,17 @@ final class IntervalSync extends NeverSync {
     }
   }
 
-  private synchronized void awaitRoom() throws IOException, InterruptedException {
-    while (unsyncedBytes() >= lagBytes) {
-      awaitSync();
+  private void awaitRoom() throws IOException, InterruptedException {
+    for (long seen = changes; unsyncedBytes() >= lagBytes; seen = changes) {
+      awaitSync(seen);
     }
   }
 
   /** Acknowledges the written records as soon as the limits allow it; blocks until then. */
-  private synchronized void acknowledge() throws IOException, InterruptedException {
+  private void acknowledge() throws IOException, InterruptedException {
     long lsn = progress.writtenLsn(); // read first, so the bytes cover at least these records
-    while (!tryAcknowledge(lsn)) {
-      awaitSync();
+    for (long seen = changes; !tryAcknowledge(lsn); seen = changes) {
+      awaitSync(seen);
     }
   }
 
@@ -129,15 +135,16 @@ final class IntervalSync extends NeverSync {
     return Math.min(syncingSinceNs, unsyncedSinceNs);
   }
 
-  @SuppressWarnings("WaitNotInLoop") // the callers check in a loop
-  private synchronized void awaitSync() throws IOException, InterruptedException {
+  /** Does not wait on the monitor, which would wake the writers one after another. */
+  private void awaitSync(long seenChanges) throws IOException, InterruptedException {
     progress.requireWorking();
     hurry();
     endTurn();
-    wait(closed ? 1 : POLL_INTERVAL_MS); // after closing, the closing thread syncs
+    long pollMs = closed ? 1 : POLL_INTERVAL_MS; // after closing, the closing thread syncs
+    held.await(seenChanges, unbroken, changed, System.nanoTime() + pollMs * 1_000_000);
   }
 
-  private void hurry() {
+  private synchronized void hurry() {
     if (!hurried) {
       hurried = true;
       notifyAll();
@@ -150,11 +157,12 @@ final class IntervalSync extends NeverSync {
         core().awaitWrite(); // else the sync may miss a write that is counted in syncingBytes
         core().sync();
         synced();
+        wakeHeld();
         progress.announce();
       }
     } catch (Throwable e) {
       progress.fail(e);
-      wakeAll(); // threads that wait at a limit must learn of the failure
+      wakeHeld(); // threads that wait at a limit must learn of the failure
     }
   }
 
@@ -179,11 +187,13 @@ final class IntervalSync extends NeverSync {
   private synchronized void synced() {
     syncedBytes = syncingBytes;
     syncingSinceNs = NONE;
-    notifyAll();
   }
 
-  private synchronized void wakeAll() {
-    notifyAll();
+  private void wakeHeld() {
+    synchronized (this) {
+      changes++;
+    }
+    held.wake(changed);
   }
 
   @SuppressWarnings("WaitNotInLoop") // the callers check in a loop
@@ -202,6 +212,7 @@ final class IntervalSync extends NeverSync {
       closed = true;
       notifyAll();
     }
+    wakeHeld();
     Joining.uninterruptibly(syncer);
   }
 }

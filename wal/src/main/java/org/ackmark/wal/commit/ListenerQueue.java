@@ -51,6 +51,7 @@ public final class ListenerQueue {
   }
 
   private final LongSupplier reachedLsn;
+  private final Turnstile adding = new Turnstile();
 
   // guarded by this
   private final TreeMap<Long, Page> pages = new TreeMap<>(); // by their first LSN; some are empty
@@ -75,9 +76,13 @@ public final class ListenerQueue {
    * @throws IOException when the record was truncated, so that {@link #removeAbove} may have been
    *     called already
    */
-  public synchronized boolean add(long lsn, Epoch epoch, AckListener listener) throws IOException {
-    epoch.requireKept(lsn);
-    return add(lsn, listener);
+  public boolean add(long lsn, Epoch epoch, AckListener listener) throws IOException {
+    try (Turnstile _ = adding.enter()) {
+      synchronized (this) {
+        epoch.requireKept(lsn);
+        return add(lsn, listener);
+      }
+    }
   }
 
   /**

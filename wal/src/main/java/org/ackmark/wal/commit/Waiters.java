@@ -66,6 +66,7 @@ public final class Waiters {
 
   private final AtomicReference<Waiter> newest = new AtomicReference<>();
   private final Object waking = new Object(); // held to wake and unlink, not to enter the list
+  private final Turnstile wakers = new Turnstile();
   private final long longestSleepNs;
   private volatile Futex futex; // for threads that come now; null: they park
   private volatile boolean lastWasLarge; // the last group
@@ -212,12 +213,14 @@ public final class Waiters {
     if (newest.get() == null) {
       return;
     }
-    synchronized (waking) {
-      int woken = release(condition);
-      if (woken > 0) {
-        lastWasLarge = woken >= LARGE_GROUP && Futex.isSupported();
+    try (Turnstile _ = wakers.enter()) {
+      synchronized (waking) {
+        int woken = release(condition);
+        if (woken > 0) {
+          lastWasLarge = woken >= LARGE_GROUP && Futex.isSupported();
+        }
+        unlinkEnded();
       }
-      unlinkEnded();
     }
   }
 

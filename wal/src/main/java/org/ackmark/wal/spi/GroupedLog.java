@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.commit.ReturningWriters;
+import org.ackmark.wal.commit.Turnstile;
 import org.ackmark.wal.thread.Joining;
 
 /**
@@ -99,6 +100,7 @@ public final class GroupedLog implements AckTrackingLog {
   private final AckTracker receipts;
   private final AtomicReference<Turn> turn = new AtomicReference<>(Turn.NOBODY);
   private final Thread committer;
+  private final Turnstile appending = new Turnstile();
   private RecordGroup filling = new RecordGroup(); // guarded by this
   private volatile boolean closed;
   private volatile Thread visiting; // calls a replay's visitor; written under the store's monitor
@@ -131,13 +133,16 @@ public final class GroupedLog implements AckTrackingLog {
         && receipts.isPending(receipts.lastToken() + 1 - AckTracker.MAX_PENDING)) {
       throw inListener("append"); // it would wait for a free token
     }
-    synchronized (this) {
-      if (closed) {
-        throw new IOException("the log is closed");
+    try (Turnstile _ = appending.enter()) {
+      synchronized (this) {
+        if (closed) {
+          throw new IOException("the log is closed");
+        }
+        token = receipts.next();
+        filling.add(record);
+        full =
+            filling.byteCount() >= MAX_GROUP_BYTES || filling.size() >= AckTracker.MAX_PENDING / 4;
       }
-      token = receipts.next();
-      filling.add(record);
-      full = filling.byteCount() >= MAX_GROUP_BYTES || filling.size() >= AckTracker.MAX_PENDING / 4;
     }
     if (token == expectedToken && listened && turn.get() == Turn.OFFERED) {
       LockSupport.unpark(committer);

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.AcknowledgesByWatermark;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.commit.Turnstile;
 
 /**
  * Queues key-value writes that have been appended to the log, and applies them to the visible state
@@ -42,11 +43,13 @@ final class ApplyQueue {
   private final Wal log;
   private final boolean byWatermark;
   private final AtomicReference<PendingWrite> entered = new AtomicReference<>(); // newest first
+  private final Turnstile appliers = new Turnstile();
   private final PendingWrite head = new PendingWrite(); // before the oldest; guarded by this
   private PendingWrite newest = head; // guarded by this
   private volatile boolean applying; // written under this, like the next field
   private volatile StoreState visible;
   private volatile long lastGroup; // the number of writes that became visible last
+  private volatile long stalledLsn = -1; // was visible when a thread last spun in vain
   private StoreState prepared; // the visible state or a later one; guarded by this
 
   ApplyQueue(Wal log, StoreState recovered) {
@@ -88,11 +91,13 @@ final class ApplyQueue {
    */
   boolean acknowledged(PendingWrite write) {
     long lsn = write.lsn;
-    if (applying) {
+    if (applying && !(Thread.currentThread().isVirtual() && visible.lsn() == stalledLsn)) {
       spinWhileApplying(lsn);
     }
     if (visible.lsn() < lsn) {
-      applyAcknowledged(lsn);
+      try (Turnstile _ = appliers.enter()) {
+        applyAcknowledged(lsn);
+      }
     }
     if (!write.applied) {
       throw notOurs(lsn);
@@ -103,8 +108,11 @@ final class ApplyQueue {
   /** If the threads of a group blocked on the lock, they would be woken one after another. */
   private void spinWhileApplying(long lsn) {
     long startNs = System.nanoTime();
-    while (applying && visible.lsn() < lsn && System.nanoTime() - startNs < SPIN_NS) {
-      if (Thread.currentThread().isVirtual()) {
+    while (applying && visible.lsn() < lsn) {
+      if (System.nanoTime() - startNs >= SPIN_NS) {
+        stalledLsn = visible.lsn(); // the applier may need the carriers on which others would spin
+        return;
+      } else if (Thread.currentThread().isVirtual()) {
         Thread.onSpinWait();
       } else {
         Thread.yield(); // this thread may have displaced the one that applies
