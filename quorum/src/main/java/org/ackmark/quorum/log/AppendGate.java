@@ -6,6 +6,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.commit.Turnstile;
 import org.ackmark.wal.thread.Uninterrupted;
 
 /**
@@ -23,6 +24,7 @@ final class AppendGate {
   private final RecordSyncs ownSyncs;
   private final long maxBytes;
   private final Semaphore turn = new Semaphore(1, true);
+  private final Turnstile appending = new Turnstile();
   private volatile boolean othersMayFill; // a thread that can wait for room has used much of it
 
   AppendGate(Leader leader, LogCluster cluster, OwnDisk ownDisk, Replica own) {
@@ -39,10 +41,13 @@ final class AppendGate {
     long bytes = (long) record.remaining() + Records.OVERHEAD_BYTES;
     boolean mayBlock = workers.mayBlock();
     boolean othersWait = turn.availablePermits() == 0 || turn.hasQueuedThreads();
-    boolean fits = !(mayBlock && othersWait) && fits(bytes, mayBlock);
-    long lsn = fits ? leader.tryAppend(record) : 0;
-    if (lsn != 0) {
-      return lsn;
+    boolean fits;
+    try (Turnstile _ = appending.enter()) {
+      fits = !(mayBlock && othersWait) && fits(bytes, mayBlock);
+      long lsn = fits ? leader.tryAppend(record) : 0;
+      if (lsn != 0) {
+        return lsn;
+      }
     }
     long deadlineNs = leader.deadlineNs();
     if (mayBlock) {

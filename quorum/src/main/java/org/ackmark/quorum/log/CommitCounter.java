@@ -2,6 +2,7 @@ package org.ackmark.quorum.log;
 
 import java.util.List;
 import java.util.stream.LongStream;
+import org.ackmark.wal.commit.Turnstile;
 import org.ackmark.wal.commit.WaitingCommits;
 
 /**
@@ -20,6 +21,7 @@ final class CommitCounter {
   record Part(long lsn, int commits) {}
 
   private final boolean enabled;
+  private final Turnstile adding = new Turnstile();
   private final WaitingCommits waiting = new WaitingCommits(); // guarded by this
 
   /** Counts nothing unless {@code enabled}, because all callers would share one lock. */
@@ -31,9 +33,13 @@ final class CommitCounter {
     return enabled;
   }
 
-  synchronized void add(long lsn, long committedLsn) {
-    waiting.removeUpTo(committedLsn);
-    waiting.add(lsn);
+  void add(long lsn, long committedLsn) {
+    try (Turnstile _ = adding.enter()) {
+      synchronized (this) {
+        waiting.removeUpTo(committedLsn);
+        waiting.add(lsn);
+      }
+    }
   }
 
   /** Returns the requests for the commit of {@code lsn} and those before it, above the other. */

@@ -14,6 +14,7 @@ import org.ackmark.wal.Level;
 import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalFailedException;
 import org.ackmark.wal.commit.Epoch;
+import org.ackmark.wal.commit.Turnstile;
 import org.ackmark.wal.thread.Uninterrupted;
 
 /**
@@ -34,6 +35,7 @@ final class Leader implements Acknowledgements.Source {
   private final Acknowledgements acknowledgements;
   private final AppendGate gate;
   private final ReturningCallers returning;
+  private final Turnstile wanting = new Turnstile();
   final OwnDisk ownDisk;
   private final Object restarting = new Object(); // a term is stopped under this
   private volatile LeaderStart starting; // the latest; null before the first one
@@ -312,7 +314,7 @@ final class Leader implements Acknowledgements.Source {
 
   void want(Level level, long lsn) throws IOException {
     Leadership present = requireWorking();
-    try {
+    try (Turnstile _ = wanting.enter()) {
       present.want(level, lsn);
     } catch (WalFailedException
         | Error e) { // after an error a link may wait for what it never sent

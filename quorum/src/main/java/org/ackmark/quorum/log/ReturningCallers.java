@@ -53,7 +53,7 @@ final class ReturningCallers {
     }
     try {
       Timer.Pending late = timer.schedule(MAX_GATHER_NS, this::request);
-      gather();
+      gather(System.nanoTime() + MAX_GATHER_NS);
       late.cancel();
     } finally {
       request();
@@ -85,17 +85,22 @@ final class ReturningCallers {
     return blocked.get() > leader.appendedLsn() - leader.lsnAt(level);
   }
 
-  private void gather() {
-    giveWay();
+  /** After the deadline another caller may be gathering, for which this one must not wait. */
+  private void gather(long deadlineNs) {
+    giveWay(deadlineNs);
     long earlierLsn = leader.leadership().wanted.lsnAt(level);
-    if (earlierLsn > leader.lsnAt(level)) {
+    if (earlierLsn > leader.lsnAt(level) && gathers(deadlineNs)) {
       leader.awaitQuietly(earlierLsn, level, System.nanoTime() + MAX_MERGE_NS);
-      giveWay();
+      giveWay(deadlineNs);
     }
   }
 
-  private void giveWay() {
-    for (int i = 0; i < MAX_YIELDS && gatheredLsn.get() != NOBODY && areReturning(); i++) {
+  private boolean gathers(long deadlineNs) {
+    return gatheredLsn.get() != NOBODY && deadlineNs - System.nanoTime() > 0;
+  }
+
+  private void giveWay(long deadlineNs) {
+    for (int i = 0; i < MAX_YIELDS && gathers(deadlineNs) && areReturning(); i++) {
       Thread.yield();
     }
   }
