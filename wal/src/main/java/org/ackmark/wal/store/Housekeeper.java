@@ -3,6 +3,8 @@ package org.ackmark.wal.store;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.ackmark.wal.Wal;
+import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.thread.Joining;
 import org.ackmark.wal.thread.Uninterrupted;
 
@@ -15,16 +17,18 @@ import org.ackmark.wal.thread.Uninterrupted;
  */
 final class Housekeeper {
   /** A small store would otherwise be saved all the time. Replayed in a fraction of a second. */
-  private static final long MIN_LOG_BYTES = 64 << 20;
+  static final long MIN_LOG_BYTES = 64 << 20;
 
   /**
    * A store that has halved is saved again if that frees this much. All these cost one snapshot.
    */
   private static final long MIN_FREED_BYTES = 1 << 20;
 
+  private final Wal log;
   private final ApplyQueue queue;
   private final Snapshots snapshots;
   private final StoreOptions options;
+  private final boolean foundHistory;
   private final Thread thread;
 
   private volatile boolean stopping;
@@ -32,7 +36,10 @@ final class Housekeeper {
   private volatile long attemptedLsn; // where the latest attempt at a snapshot began
   private volatile long attemptedBytes;
 
-  private Housekeeper(ApplyQueue queue, Snapshots snapshots, StoreOptions options) {
+  private Housekeeper(
+      Wal log, ApplyQueue queue, Snapshots snapshots, StoreOptions options, boolean foundHistory) {
+    this.log = log;
+    this.foundHistory = foundHistory;
     this.queue = queue;
     this.snapshots = snapshots;
     this.options = options;
@@ -40,19 +47,35 @@ final class Housekeeper {
     this.thread = Thread.ofPlatform().daemon().name("ackmark-store").unstarted(this::run);
   }
 
-  static Optional<Housekeeper> start(ApplyQueue queue, Snapshots snapshots, StoreOptions options) {
+  /** Starts the thread unless it would have nothing to do. Blocks on disk I/O. */
+  static Optional<Housekeeper> start(
+      Disk disk, Wal log, ApplyQueue queue, Snapshots snapshots, StoreOptions options)
+      throws IOException {
+    boolean byDefault = options.snapshotEveryBytes() == StoreOptions.BY_DEFAULT;
+    if (byDefault && log.directory().isEmpty()) {
+      return start(disk, log, queue, snapshots, options.withSnapshotEveryBytes(0));
+    }
     if (options.snapshotEveryRecords() == 0
         && options.snapshotEveryBytes() == 0
         && options.cleanEvery().isZero()) {
       return Optional.empty();
     }
-    Housekeeper housekeeper = new Housekeeper(queue, snapshots, options);
+    boolean foundHistory = byDefault && History.isKeptElseMark(disk, log, queue.visible());
+    Housekeeper housekeeper = new Housekeeper(log, queue, snapshots, options, foundHistory);
     housekeeper.thread.start();
     return Optional.of(housekeeper);
   }
 
   Optional<Exception> failure() {
+    if (failure == null && keepsHistory() && queue.visible().logBytes() >= MIN_LOG_BYTES) {
+      return log.directory().map(History::notCleaned);
+    }
     return Optional.ofNullable(failure);
+  }
+
+  /** The first cleaning that the program asks for ends this, for later openings too. */
+  private boolean keepsHistory() {
+    return foundHistory && log.firstLsn() == 1;
   }
 
   /** Called when a write has become visible. Cheap, never blocks. */
@@ -66,7 +89,7 @@ final class Housekeeper {
     StoreState now = queue.visible();
     long records = options.snapshotEveryRecords();
     long stored = now.table().bytes();
-    boolean bounded = options.snapshotEveryBytes() == StoreOptions.AS_MANY_AS_STORED;
+    boolean bounded = options.snapshotEveryBytes() < 0 && !keepsHistory();
     long bytes = bounded ? Math.max(MIN_LOG_BYTES, stored) : options.snapshotEveryBytes();
     return (records > 0 && now.lsn() - attemptedLsn >= records)
         || (bytes > 0 && now.logBytes() - attemptedBytes >= bytes)
@@ -76,6 +99,10 @@ final class Housekeeper {
   private void run() {
     long intervalNs = options.cleanEvery().toNanos();
     long cleanedNs = System.nanoTime();
+    if (snapshotDue()) { // even if closing has begun: a store may always be closed soon after
+      // opening
+      attemptSnapshot();
+    }
     while (!stopping) {
       Thread.interrupted(); // only closing stops this thread, and it could not sleep otherwise
       if (snapshotDue()) {

@@ -30,8 +30,9 @@ import org.ackmark.wal.thread.Uninterrupted;
  * was read may be lost when the kernel crashes or the power fails</b>; call {@link #sync} where
  * that matters.
  *
- * <p>With {@link StoreOptions#DEFAULTS} the log grows until {@link #snapshot} is called. {@link
- * StoreOptions#BOUNDED} takes snapshots automatically.
+ * <p>With {@link StoreOptions#DEFAULTS} the store takes snapshots by itself, and deletes the
+ * records that they replace. {@link StoreOptions#MANUAL} keeps the whole log until {@link
+ * #snapshot} is called.
  *
  * <p>Any number of threads may use the store. Reads take no lock and never block. Each read sees
  * the state as of a single LSN, so it never sees part of a batch. That state is at least as recent
@@ -58,7 +59,8 @@ public final class LogStore implements KeyValue {
       long snapshotBytes,
       StoreOptions options,
       StoreRecovery how,
-      boolean readOnly) {
+      boolean readOnly)
+      throws IOException {
     this.log = log;
     this.files = files;
     this.readOnly = readOnly;
@@ -67,7 +69,10 @@ public final class LogStore implements KeyValue {
     this.queue = new ApplyQueue(log, recovered);
     this.backlog = new Backlog(acknowledgement);
     this.snapshots = new Snapshots(log, queue, files, options, durableSnapshotLsn, snapshotBytes);
-    this.housekeeper = readOnly ? Optional.empty() : Housekeeper.start(queue, snapshots, options);
+    this.housekeeper =
+        readOnly
+            ? Optional.empty()
+            : Housekeeper.start(files.disk(), log, queue, snapshots, options);
   }
 
   /**
@@ -376,6 +381,7 @@ public final class LogStore implements KeyValue {
 
   /**
    * Returns the failure of the latest automatic snapshot or log cleanup; empty when it succeeded.
+   * Also says so when {@link StoreOptions#DEFAULTS} lets a long log grow to keep its history.
    */
   public Optional<Exception> housekeepingFailure() {
     return housekeeper.flatMap(Housekeeper::failure);

@@ -1,5 +1,6 @@
 package org.ackmark.wal.store;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.function.LongSupplier;
 import org.ackmark.wal.Level;
@@ -12,7 +13,7 @@ import org.ackmark.wal.thread.Uninterrupted;
  * Takes key-value store snapshots, one at a time, and discards the log records that they cover,
  * while reads and writes continue. Crash safety depends on this order: first the log is synced,
  * then the snapshot is made durable, then the log's new start position (low-water mark) is made
- * durable, and only then are older files deleted.
+ * durable, and only then are older segments deleted. Older snapshots are deleted last.
  */
 final class Snapshots {
   private final Wal log;
@@ -65,8 +66,10 @@ final class Snapshots {
         write(state);
         durableLsn = state.lsn();
       }
-      raiseLowWaterMark();
-      files.deleteOlder(durableLsn);
+      // A log that refuses every cleaning must not collect snapshots too.
+      try (Closeable _ = () -> files.deleteOlder(durableLsn)) {
+        raiseLowWaterMark();
+      }
       return durableLsn;
     } finally {
       endTurn();

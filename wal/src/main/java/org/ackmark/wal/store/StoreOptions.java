@@ -14,7 +14,7 @@ import org.ackmark.wal.Level;
  * @param lowWaterMark how much of the log may be deleted
  * @param snapshotEveryRecords records between automatic snapshots; 0 for none
  * @param snapshotEveryBytes bytes of records between automatic snapshots; 0 for none, or {@link
- *     #AS_MANY_AS_STORED}
+ *     #AS_MANY_AS_STORED}, or the value that {@link #DEFAULTS} has
  * @param cleanEvery time between automatic log cleanups; zero for none
  * @param level the level at which a write is acknowledged; empty to use the log's own durability
  *     level
@@ -27,13 +27,13 @@ public record StoreOptions(
     Duration cleanEvery,
     Optional<Level> level,
     LongSupplier clockNs) {
-  /** Takes snapshots only on request, and cleans the log after each. */
+  /**
+   * Keeps the whole log until {@link LogStore#snapshot} is called, and cleans it after each such
+   * call. Starts no thread.
+   */
   public static final StoreOptions MANUAL =
       new StoreOptions(
           LowWaterMark.atSnapshot(), 0, 0, Duration.ZERO, Optional.empty(), System::nanoTime);
-
-  /** The same as {@link #MANUAL}. */
-  public static final StoreOptions DEFAULTS = MANUAL;
 
   /**
    * A value for {@code snapshotEveryBytes}: as many bytes as the store holds, but at least 64 MiB.
@@ -49,13 +49,35 @@ public record StoreOptions(
    */
   public static final StoreOptions BOUNDED = MANUAL.withSnapshotEveryBytes(AS_MANY_AS_STORED);
 
+  /** Like {@link #AS_MANY_AS_STORED}, but nobody has asked for it, so it must do no harm. */
+  static final long BY_DEFAULT = Long.MIN_VALUE + 1;
+
+  /**
+   * Like {@link #BOUNDED}, except that it leaves two kinds of log as {@link #MANUAL} does:
+   *
+   * <ul>
+   *   <li>A log that other options have written, and that still starts at LSN 1, until its first
+   *       cleaning. Somebody may need that history. From 64 MiB on, {@link
+   *       LogStore#housekeepingFailure} says so. A replica's log is left only if it has that size
+   *       when it is opened.
+   *   <li>A log without a {@linkplain org.ackmark.wal.Wal#directory directory}, such as {@code
+   *       memory} or a third-party log, which may be unable to sync or to continue from a snapshot.
+   * </ul>
+   *
+   * <p>{@link #withSnapshotEveryBytes} replaces all of this. {@link #withSnapshotEveryRecords} adds
+   * a second reason for a snapshot, which applies to every log.
+   */
+  public static final StoreOptions DEFAULTS = MANUAL.withSnapshotEveryBytes(BY_DEFAULT);
+
   /** Checks the values. */
   public StoreOptions {
     Objects.requireNonNull(lowWaterMark, "lowWaterMark");
     Objects.requireNonNull(level, "level");
     Objects.requireNonNull(clockNs, "clockNs");
     if (snapshotEveryRecords < 0
-        || (snapshotEveryBytes < 0 && snapshotEveryBytes != AS_MANY_AS_STORED)
+        || (snapshotEveryBytes < 0
+            && snapshotEveryBytes != AS_MANY_AS_STORED
+            && snapshotEveryBytes != BY_DEFAULT)
         || cleanEvery.isNegative()) {
       throw new IllegalArgumentException(
           "snapshotEveryRecords=%s snapshotEveryBytes=%s cleanEvery=%s: none may be negative"
