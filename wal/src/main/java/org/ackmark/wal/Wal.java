@@ -324,8 +324,9 @@ public interface Wal extends AutoCloseable {
 
   /**
    * Syncs all appended records, writes and syncs a clean-shutdown marker (seal), completes every
-   * listener and releases the files. On a failed log it only completes the listeners and releases
-   * the files.
+   * listener and releases the files. <b>Any call returns normally only if every appended record is
+   * durable and the files are released.</b> On a failed log it completes the listeners and releases
+   * the files, syncs nothing, and then throws unless every record was durable already.
    *
    * <p>A second call, as from a shutdown hook, waits for the first, and throws if that has failed.
    *
@@ -338,7 +339,8 @@ public interface Wal extends AutoCloseable {
    * <p>Blocks until running replays, truncations and listeners end. If it throws an {@link Error},
    * the directory may still be locked, and another call finishes the closing.
    *
-   * @throws WalFailedException when a write or sync required by this call failed
+   * @throws WalFailedException when a write or sync has failed, in this call or earlier, so that
+   *     records may be lost; the log is closed, and can be opened again
    */
   @Override
   void close() throws IOException;

@@ -76,7 +76,7 @@ class CallerRaceTest {
     } finally {
       slow.release();
     }
-    closing.join();
+    assertInstanceOf(WalFailedException.class, closing.failure());
     assertInstanceOf(WalFailedException.class, writer.failure());
   }
 

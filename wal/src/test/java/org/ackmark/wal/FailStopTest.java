@@ -84,7 +84,7 @@ class FailStopTest {
               }
             });
     assertTrue(failed.getMessage().contains("injected"), failed::getMessage);
-    log.close();
+    assertThrows(WalFailedException.class, log::close);
   }
 
   static Stream<Variant> withFile() {
@@ -183,7 +183,7 @@ class FailStopTest {
     Map<Long, byte[]> replayed = Harness.replay(wal, 1);
     requireContains(replayed, acknowledged);
     long syncs = watch.count(Operation.Kind.SYNC);
-    Harness.close(wal);
+    Harness.closeFailed(wal);
     assertEquals(syncs, watch.count(Operation.Kind.SYNC), "close syncs nothing");
     watch.requireEachWrittenOnce();
     requireContains(after(CrashClass.PROCESS, variant), written);
@@ -299,7 +299,7 @@ class FailStopTest {
     assertEquals(0, wal.durableLsn());
     assertEquals(0, wal.writtenLsn());
     assertEquals(0, wal.replay(1, (_, _) -> {}));
-    Harness.close(wal);
+    Harness.closeFailed(wal);
   }
 
   @ParameterizedTest

@@ -45,7 +45,7 @@ class FullDiskTest {
     assertTrue(acknowledged.size() >= 3, () -> "acknowledged=" + acknowledged);
     assertThrows(WalFailedException.class, () -> wal.append(Harness.record(seed, 1, 10)));
     requireFound(disk.crash(CrashClass.PROCESS, seed), variant, 0);
-    Harness.close(wal);
+    Harness.closeFailed(wal);
     disk.faults().capacity(Long.MAX_VALUE);
     requireFound(disk, variant, 0);
   }
@@ -97,7 +97,7 @@ class FullDiskTest {
       requireFound(disk.crash(CrashClass.POWER, seed), variant, 0);
     }
     requireFound(disk.crash(CrashClass.PROCESS, seed), variant, 0);
-    Harness.close(wal);
+    Harness.closeFailed(wal);
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package org.ackmark.wal;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -167,6 +168,15 @@ public final class Harness {
   /** Closes a log; fails when that gets stuck. */
   static void close(Wal wal) throws Exception {
     closing(wal).join();
+  }
+
+  /** Closing says so exactly if the failure has left records that are not durable. */
+  static void closeFailed(Wal wal) throws Exception {
+    if (wal.durableLsn() < wal.appendedLsn()) {
+      assertInstanceOf(WalFailedException.class, closing(wal).failure());
+    } else {
+      close(wal);
+    }
   }
 
   static Background<Void> closing(Wal wal) {

@@ -168,6 +168,6 @@ class PreparedSparesTest {
     grow(log, 2);
 
     assertThrows(WalFailedException.class, () -> grow(log, 1));
-    Harness.close(log);
+    Harness.closeFailed(log);
   }
 }

@@ -109,7 +109,7 @@ class TryAppendTest {
     assertThrows(WalFailedException.class, () -> log.commit(log.tryAppend(record)));
 
     assertThrows(WalFailedException.class, () -> log.tryAppend(record));
-    log.close();
+    assertThrows(WalFailedException.class, log::close);
     assertThrows(WalClosedException.class, () -> log.tryAppend(record));
   }
 }

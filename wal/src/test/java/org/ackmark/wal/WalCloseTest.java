@@ -206,11 +206,10 @@ class WalCloseTest {
     disk.faults().failFrom(Operation.Kind.WRITE, 1);
     wal.await(6, Level.SYNCED, (_, failure) -> notified.add(failure));
 
-    Exception failure = Harness.closing(wal).failure();
-    assertTrue(failure == null || failure instanceof WalFailedException, () -> "" + failure);
+    assertInstanceOf(WalFailedException.class, Harness.closing(wal).failure());
     assertEquals(1, notified.size());
     assertInstanceOf(WalFailedException.class, notified.getFirst());
-    assertEquals(failure == null, Harness.closing(wal).failure() == null, "the same outcome");
+    assertThrows(WalFailedException.class, wal::close);
     assertThrows(WalClosedException.class, () -> wal.commit(5));
     disk.faults().clear();
     try (Wal reopened = Wal.open(disk, Harness.small(variant))) {

@@ -77,7 +77,7 @@ class WriteTurnsTest {
     List<Background<Long>> all = crowd(wal);
     hold.release();
     all.forEach(each -> assertInstanceOf(WalFailedException.class, each.failure()));
-    Harness.close(wal);
+    Harness.closeFailed(wal);
   }
 
   /** Pinned threads that wait for the turn could keep its holder from ever running again. */

@@ -3,6 +3,7 @@ package org.ackmark.quorum.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -35,6 +36,7 @@ class BurstReplicaTest {
   private final List<Message> replies = new ArrayList<>(); // by this thread, or a test fails
   private Replica replica;
   private Service bursts;
+  private boolean lostRecords;
 
   @BeforeEach
   void follow() throws IOException {
@@ -51,7 +53,11 @@ class BurstReplicaTest {
 
   @AfterEach
   void close() throws IOException {
-    replica.close();
+    if (lostRecords) {
+      assertThrows(IOException.class, replica::close);
+    } else {
+      replica.close();
+    }
   }
 
   private void send(LogRequest request) {
@@ -168,6 +174,7 @@ class BurstReplicaTest {
 
   @Test
   void shouldReportAFailureInASeriesOfSyncs() throws Exception {
+    lostRecords = true;
     replica.close();
     follow(Variant.SYNC);
     CompletableFuture<Message> reply = new CompletableFuture<>();
@@ -183,6 +190,7 @@ class BurstReplicaTest {
 
   @Test
   void shouldNotifyEachThatItsDeviceHasFailedAndAcknowledgeNothingMore() {
+    lostRecords = true;
     append(1, 1, Level.SYNCED);
     append(2, 2, Level.SYNCED);
     disk.faults().failFrom(Operation.Kind.SYNC, 1);

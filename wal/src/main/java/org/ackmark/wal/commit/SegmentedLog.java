@@ -14,6 +14,7 @@ import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalCounters;
+import org.ackmark.wal.WalFailedException;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.format.EntryType;
 import org.ackmark.wal.io.Disk;
@@ -333,6 +334,14 @@ public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
     } catch (RuntimeException | Error e) {
       progress.fault.thrown = e; // every step can be repeated, but a sync would prove nothing
       throw e;
+    }
+    if (progress.durableLsn() < progress.appendedLsn()) {
+      Throwable cause =
+          progress.ended() instanceof WalFailedException e ? e : progress.fault.thrown;
+      throw new WalFailedException(
+          "%s, but the records after lsn=%s may be lost: %s"
+              .formatted(closedMessage, progress.durableLsn(), cause),
+          cause);
     }
   }
 

@@ -64,7 +64,7 @@ public final class AckTracker {
     return token;
   }
 
-  private void requireWorking() throws IOException {
+  void requireWorking() throws IOException {
     if (failure != null) {
       throw new IOException(
           "the log has already failed: "

@@ -344,8 +344,9 @@ public final class GroupedLog implements AckTrackingLog {
    * {@inheritDoc} If the store's {@code close} throws, a later call tries again. A concurrent call
    * waits for the first, and fails with it.
    *
-   * @throws IOException also when a concurrent call gives up: the store's {@code close} has been
-   *     waiting for another thread for 5 s, and that thread may be the caller
+   * @throws IOException also after a write has failed, though the store is closed then, and when a
+   *     concurrent call gives up: the store's {@code close} has been waiting for another thread for
+   *     5 s, and that thread may be the caller
    * @throws IllegalStateException when a listener or a replay's visitor calls it
    */
   @Override
@@ -363,5 +364,6 @@ public final class GroupedLog implements AckTrackingLog {
     LockSupport.unpark(committer);
     Joining.uninterruptibly(committer);
     gate.close();
+    receipts.requireWorking(); // the records of a failed write are not in the store
   }
 }

@@ -25,15 +25,15 @@ class LostMarkTest {
   @ParameterizedTest
   @EnumSource(names = {"SYNC", "GROUP", "MMAP_SYNC"})
   void shouldNotLoseTheRecordsBehindAMarkWhoseSyncFailed(Variant variant) throws Exception {
-    try (SegmentedLog log =
-        SegmentedLog.open(disk, Small.options(variant).withIdleMarkNs(IDLE_MARK_NS))) {
-      Raw.awaitSegment(disk, 2); // its sync would meet the fault instead
-      endASectorWithAnIdleMark(log);
-      Records.append(log, 'a', Records.KIB, 2);
-      disk.faults().fail(Operation.Kind.SYNC, 1);
-      log.await(3, Level.WRITTEN);
-      assertThrows(IOException.class, () -> log.commit(3));
-    }
+    SegmentedLog failed =
+        SegmentedLog.open(disk, Small.options(variant).withIdleMarkNs(IDLE_MARK_NS));
+    Raw.awaitSegment(disk, 2); // its sync would meet the fault instead
+    endASectorWithAnIdleMark(failed);
+    Records.append(failed, 'a', Records.KIB, 2);
+    disk.faults().fail(Operation.Kind.SYNC, 1);
+    failed.await(3, Level.WRITTEN);
+    assertThrows(IOException.class, () -> failed.commit(3));
+    assertThrows(IOException.class, failed::close);
 
     try (SegmentedLog log = Small.open(disk, variant)) {
       assertEquals("1-3a", Records.read(log), "the page cache shows them");

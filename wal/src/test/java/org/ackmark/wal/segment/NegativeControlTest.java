@@ -101,7 +101,7 @@ class NegativeControlTest {
     Raw.awaitSegment(disk, 2); // its sync would meet the fault instead
     disk.faults().fail(Operation.Kind.SYNC, 1);
     assertThrows(IOException.class, () -> failed.commit(4));
-    failed.close();
+    assertThrows(IOException.class, failed::close);
     try (SegmentedLog log = SegmentedLog.open(seam.apply(disk), Small.unfilled(Variant.SYNC))) {
       assertEquals("1-4a", Records.read(log), "the page cache shows them");
       return Small.reread(disk.crashLosingAll(CrashClass.POWER));

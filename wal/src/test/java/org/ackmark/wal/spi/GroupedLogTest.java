@@ -107,11 +107,11 @@ class GroupedLogTest {
 
   @Test
   void shouldAcknowledgeNothingAfterAFailedWrite() throws Exception {
-    try (GroupedLog log = new GroupedLog(store)) {
-      long token = log.append(ByteBuffer.allocate(0));
-      assertEquals("empty", assertThrows(IOException.class, () -> log.await(token)).getMessage());
-      assertThrows(IOException.class, () -> log.append(ByteBuffer.allocate(1)));
-    }
+    GroupedLog log = new GroupedLog(store);
+    long token = log.append(ByteBuffer.allocate(0));
+    assertEquals("empty", assertThrows(IOException.class, () -> log.await(token)).getMessage());
+    assertThrows(IOException.class, () -> log.append(ByteBuffer.allocate(1)));
+    assertEquals("empty", assertThrows(IOException.class, log::close).getCause().getMessage());
   }
 
   @Test

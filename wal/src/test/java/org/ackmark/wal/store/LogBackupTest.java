@@ -83,12 +83,12 @@ class LogBackupTest {
   @Test
   void shouldBackUpWhatAFailedLogHasAcknowledged() throws Exception {
     SimDisk disk = new SimDisk("source");
-    try (Wal source = log(disk)) {
-      commit(source, "a");
-      disk.faults().failFrom(Operation.Kind.SYNC, 1);
-      assertThrows(IOException.class, () -> commit(source, "b"));
-      assertEquals(1, Backup.update(source, backup));
-    }
+    Wal source = log(disk);
+    commit(source, "a");
+    disk.faults().failFrom(Operation.Kind.SYNC, 1);
+    assertThrows(IOException.class, () -> commit(source, "b"));
+    assertEquals(1, Backup.update(source, backup));
+    assertThrows(IOException.class, source::close);
   }
 
   @Test

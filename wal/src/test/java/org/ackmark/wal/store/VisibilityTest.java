@@ -36,6 +36,7 @@ class VisibilityTest {
   private final HeldSyncs syncs = new HeldSyncs();
   private final Machine machine = Machine.simulated(Variant.GROUP);
   private LogStore store;
+  private boolean lostRecords;
 
   @BeforeEach
   void open() throws IOException {
@@ -46,7 +47,11 @@ class VisibilityTest {
   @AfterEach
   void close() throws IOException {
     syncs.release();
-    store.close();
+    if (lostRecords) {
+      assertThrows(WalFailedException.class, store::close);
+    } else {
+      store.close();
+    }
   }
 
   private static CompletableFuture<Boolean> pending(LogStore store, Batch batch) {
@@ -126,6 +131,7 @@ class VisibilityTest {
 
   @Test
   void shouldShowTheAcknowledgedPrefixAndNothingElseWhenTheLogFails() throws Exception {
+    lostRecords = true;
     store.put(A, ONE);
     syncs.hold();
     CompletableFuture<Boolean> lost = pending(store, Batch.put(A, TWO));
@@ -151,6 +157,7 @@ class VisibilityTest {
 
   @Test
   void shouldEndBlockedWritersWhenTheLogFails() throws Exception {
+    lostRecords = true;
     syncs.hold();
     List<CompletableFuture<Throwable>> writers = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
