@@ -214,12 +214,12 @@ public final class RatisReplica implements AutoCloseable {
 
   /**
    * Stops the replica without notifying the others, and closes its log, which syncs it. Blocks
-   * until then. A second call does nothing.
+   * until then. A second call waits for the first.
    */
   @Override
-  public void close() throws IOException {
+  public synchronized void close() throws IOException {
     closed = true;
-    server.close();
+    server.close(); // returns at once while another thread is in it
   }
 
   /**
