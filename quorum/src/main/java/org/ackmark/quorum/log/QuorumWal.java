@@ -64,7 +64,7 @@ import org.ackmark.wal.store.LogOpener;
  * Thread-safe.
  */
 public final class QuorumWal
-    implements Wal, AcknowledgesByWatermark, Backup.Identified, Backup.SnapshotChecker {
+    implements Wal, AcknowledgesByWatermark, Backup.Identified {
   /** The maximum number of bytes of a request that brings one record, without the record. */
   private static final int MAX_REQUEST_HEAD_BYTES = 1 << 10;
 

@@ -18,7 +18,6 @@ public final class EventLoop {
   private final PriorityQueue<Event> events = new PriorityQueue<>(ORDER);
   private long nowNs;
   private long scheduled;
-  private long ran;
 
   /** Creates a loop at time 0 without tasks. */
   public EventLoop() {}
@@ -39,11 +38,6 @@ public final class EventLoop {
   /** The virtual time in nanoseconds since the loop was created. */
   public long nowNs() {
     return nowNs;
-  }
-
-  /** The number of tasks that have run. */
-  public long ran() {
-    return ran;
   }
 
   /**
@@ -68,7 +62,6 @@ public final class EventLoop {
     }
     events.remove();
     nowNs = event.atNs;
-    ran++;
     event.task.run();
     return true;
   }

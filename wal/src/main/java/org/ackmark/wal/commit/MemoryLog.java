@@ -17,7 +17,7 @@ import org.ackmark.wal.format.EntryHeader;
  * the overhead of the benchmark itself. Its records reach {@link Level#RECEIVED} and no higher
  * level, and can't be replayed.
  */
-public final class MemoryLog implements Wal, Watermarks {
+public final class MemoryLog implements Wal {
   private final AppendRing ring;
   private final Progress progress;
   private final Object draining = new Object();
@@ -94,28 +94,6 @@ public final class MemoryLog implements Wal, Watermarks {
   @Override
   public boolean isCompletionThread() {
     return progress.completions().isCurrent();
-  }
-
-  /**
-   * {@inheritDoc}
-   *
-   * @deprecated use {@link #appendedLsn}; no other watermark of this log moves
-   */
-  @Deprecated
-  @Override
-  public long lsnAt(Level level) {
-    return level == Level.RECEIVED ? ring.appendedLsn() : 0;
-  }
-
-  /**
-   * {@inheritDoc}
-   *
-   * @deprecated every call of a log that has ended throws the reason
-   */
-  @Deprecated
-  @Override
-  public IOException ended() {
-    return progress.ended();
   }
 
   @Override

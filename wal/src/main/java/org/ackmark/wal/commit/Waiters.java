@@ -24,9 +24,6 @@ public final class Waiters {
   /** The longest time after which a thread that sleeps on a futex notices an interrupt. */
   private static final long INTERRUPT_NS = 50_000_000;
 
-  /** The epoch of threads that wait for a record of a log that is never truncated. */
-  private static final Epoch ENDLESS = new Epoch();
-
   /** One wait of one thread. */
   private static final class Waiter {
     private final Thread thread = Thread.currentThread();
@@ -174,17 +171,6 @@ public final class Waiters {
       mine.left = true;
     }
     return condition.settled(lsn) && !epoch.hasLost(lsn); // in this order: a cut gives LSNs again
-  }
-
-  /**
-   * Waits for a record of a log that is never truncated.
-   *
-   * @deprecated after a truncation another record may have the LSN; use {@link #await(long, Epoch,
-   *     Settled, long)}
-   */
-  @Deprecated
-  public boolean await(long lsn, Settled condition, long deadlineNs) throws InterruptedException {
-    return await(lsn, ENDLESS, condition, deadlineNs);
   }
 
   private Waiter enlist(long lsn, Epoch epoch, Futex sleepsOn) {

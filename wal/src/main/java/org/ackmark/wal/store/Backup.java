@@ -89,15 +89,12 @@ public final class Backup {
      * Throws if records may have been acknowledged elsewhere that this log lacks. Does not block.
      */
     void requireCurrent() throws IOException;
-  }
 
-  /** An {@link Identified} log that checks the snapshot in its directory for damage. */
-  public interface SnapshotChecker extends Identified {
     /**
      * Asks the log to check the snapshot in its directory soon, because a backup may have met
-     * damage in it. Does not block.
+     * damage in it. Does not block. By default it does nothing.
      */
-    void suspectSnapshot();
+    default void suspectSnapshot() {}
   }
 
   /**

@@ -73,14 +73,8 @@ record BackupSource(
     try {
       return readNewest(copy);
     } catch (IOException e) { // the error of a failed read does not say which file it concerns
-      suspectSnapshot();
+      identified().ifPresent(Backup.Identified::suspectSnapshot);
       throw e;
-    }
-  }
-
-  private void suspectSnapshot() {
-    if (identified().orElse(null) instanceof Backup.SnapshotChecker checker) {
-      checker.suspectSnapshot();
     }
   }
 
@@ -109,7 +103,7 @@ record BackupSource(
         if (lsn == 0 || lsn + 1 < firstLsn) {
           throw e;
         }
-        suspectSnapshot();
+        identified().ifPresent(Backup.Identified::suspectSnapshot);
         damage = e;
         damagedLsn = lsn;
       } catch (NoSuchFileException | IllegalArgumentException e) {

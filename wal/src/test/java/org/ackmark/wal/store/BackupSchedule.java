@@ -176,7 +176,7 @@ final class BackupSchedule {
     String name = method.getName();
     if (wrongAnswers.containsKey(name)) {
       return wrongAnswers.get(name);
-    } else if (name.equals("logId") || name.equals("requireCurrent")) {
+    } else if (method.getDeclaringClass() == Backup.Identified.class) {
       return new UUID(1, 2);
     } else if (name.equals("originOf") && replicated) {
       long lsn = (long) arguments[0];

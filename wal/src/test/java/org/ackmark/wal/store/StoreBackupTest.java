@@ -147,7 +147,7 @@ class StoreBackupTest {
                     (_, method, arguments) ->
                         switch (method.getName()) {
                           case "logId" -> new UUID(1, 2);
-                          case "requireCurrent" -> null;
+                          case "requireCurrent", "suspectSnapshot" -> null;
                           case "originOf" -> 0L; // the default; those of two directories differ
                           default -> method.invoke(log, arguments);
                         });
