@@ -373,9 +373,7 @@ final class Acceptor {
               receive(request, new LogRequest.Part(part.lsn(), part.offset(), bytes, part.last())));
       return null;
     }
-    // A leader of version 1.0.0 would offer a snapshot that is too old again at once.
-    boolean lacking = installer.stored().flatMap(StoredSnapshot::fatalDamage).isPresent();
-    return lacking ? new Failed(installer.trouble()) : stands();
+    return stands();
   }
 
   /** False for a part that comes too early, too late, or twice. */

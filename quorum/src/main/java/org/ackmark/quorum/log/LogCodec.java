@@ -38,12 +38,9 @@ public final class LogCodec implements Codec {
   private static final int STANDS = 22;
   private static final int WANTS = 23;
   private static final int DESCRIPTION = 24;
-  private static final int PROMISE = 25; // 19 is the promise of versions without identities
+  private static final int PROMISE = 25; // 19 is not used
 
-  /**
-   * Stands for {@link LogRequest.Describe}. A version without identities refuses this request
-   * without any effect, and so shows what it is; an unknown type would only end the connection.
-   */
+  /** Stands for {@link LogRequest.Describe}, which has no type of its own on the wire. */
   private static final LogRequest DESCRIBE = new LogRequest.Fetch(Term.NONE, 0, 0);
 
   /** Creates the codec; it has no settings. */
@@ -68,7 +65,6 @@ public final class LogCodec implements Codec {
         out.i64(addressed.committedLsn());
         write(addressed.request(), out);
       }
-      case LogRequest.Unaddressed unaddressed -> write(unaddressed.request(), out);
       case LogRequest.Describe _ -> write(DESCRIBE, out);
       case LogRequest.Enrol enrol -> {
         begin(ENROL, enrol.term(), out);
@@ -206,14 +202,16 @@ public final class LogCodec implements Codec {
       case STANDS -> new LogReply.Stands(standing(in));
       case WANTS -> new LogReply.Wants(ordinal(in), ordinal(in));
       case DESCRIPTION -> description(in);
-      default -> unaddressed(request(type, in));
+      default -> describe(request(type, in));
     };
   }
 
-  private static LogRequest unaddressed(LogRequest request) {
-    return request.equals(DESCRIBE)
-        ? new LogRequest.Describe()
-        : new LogRequest.Unaddressed(request);
+  /** Any other request would bypass the leader's check of the replica's identity. */
+  private static LogRequest describe(LogRequest unaddressed) throws BadMessageException {
+    if (!unaddressed.equals(DESCRIBE)) {
+      throw new BadMessageException("the request names no session of the replica");
+    }
+    return new LogRequest.Describe();
   }
 
   private static LogReply.Description description(WireIn in) throws BadMessageException {

@@ -40,9 +40,6 @@ sealed interface LogReply extends Message {
       ReplicaStatus standing,
       String failure)
       implements LogReply {
-    static final String UPGRADE =
-        "runs an earlier version, which stores no identity; upgrade all replicas and leaders";
-
     Position position() {
       return new Position(standing.adopted(), standing.receivedLsn());
     }
@@ -52,7 +49,7 @@ sealed interface LogReply extends Message {
       return switch (reply) {
         case Description description -> description.failure;
         case Failed failed -> failed.reason;
-        default -> "the replica " + UPGRADE;
+        default -> "the replica did not describe itself";
       };
     }
 

@@ -32,14 +32,6 @@ sealed interface LogRequest extends Message {
     }
   }
 
-  /** A request that came over the wire from a version that checks no identities; never served. */
-  record Unaddressed(LogRequest request) implements LogRequest {
-    @Override
-    public Term term() {
-      return request.term();
-    }
-  }
-
   /**
    * Tells the replica whose it is, and what is known of the other members. Precedes {@link Adopt}.
    *
@@ -75,8 +67,7 @@ sealed interface LogRequest extends Message {
    */
   record Append(Term term, Records records, Level level, long lowWaterLsn) implements LogRequest {
     /**
-     * A probe names no record. At {@link Level#SYNCED} it says that a caller's time is running out;
-     * versions up to 1.0.0 answer it like any other.
+     * A probe names no record. At {@link Level#SYNCED} it says that a caller's time is running out.
      */
     boolean isProbe() {
       return records.lastLsn() == 0;

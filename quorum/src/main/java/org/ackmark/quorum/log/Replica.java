@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import org.ackmark.quorum.log.LogReply.Description;
-import org.ackmark.quorum.log.LogReply.Failed;
 import org.ackmark.quorum.log.Rules.Guard;
 import org.ackmark.quorum.net.Codec;
 import org.ackmark.quorum.net.Message;
@@ -45,7 +44,6 @@ public final class Replica implements Service, Closeable {
   private final Disk disk;
   private final Rules rules;
   private final long firstSession;
-  private volatile boolean leaderIsOutdated;
 
   private Replica(Disk disk, TermedLog copy, Installer installer, Workers workers, Rules rules) {
     this.disk = disk;
@@ -145,7 +143,7 @@ public final class Replica implements Service, Closeable {
   public ReplicaState state() {
     String problem = acceptor.failure();
     if (problem.isEmpty()) {
-      problem = leaderIsOutdated ? "the leader " + Description.UPGRADE : installer.trouble();
+      problem = installer.trouble();
     }
     return ReplicaState.of(acceptor.standing(), Optional.of(Duration.ZERO), problem);
   }
@@ -295,14 +293,7 @@ public final class Replica implements Service, Closeable {
             }
             yield acceptor.answer(addressed.request(), addressed.committedLsn(), replier, waiting);
           }
-          case LogRequest.Describe _ -> {
-            leaderIsOutdated = false;
-            yield describe();
-          }
-          case LogRequest.Unaddressed _ -> {
-            leaderIsOutdated = true;
-            yield new Failed("the leader " + Description.UPGRADE);
-          }
+          case LogRequest.Describe _ -> describe();
           default -> acceptor.answer(asked, 0, replier, waiting); // from the leader on this node
         };
     if (reply != null) {

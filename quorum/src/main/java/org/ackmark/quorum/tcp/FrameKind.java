@@ -14,7 +14,7 @@ enum FrameKind {
   REQUEST(5),
   /** The reply to a request. */
   REPLY(6),
-  /** Shows that the sender is alive; sent only to nodes that support heartbeats. */
+  /** Shows that the sender is alive. */
   HEARTBEAT(7);
 
   final int number;

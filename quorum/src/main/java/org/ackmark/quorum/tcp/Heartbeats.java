@@ -10,8 +10,7 @@ import org.ackmark.quorum.tcp.TcpOptions.Times;
 /**
  * Sends and monitors heartbeats on a connection, to detect a powered-off host or a broken link. In
  * the handshake, each side announces its heartbeat timeout, and the other side sends several
- * heartbeats within that time. Nodes that run the first release of Ackmark announce no timeout and
- * receive no heartbeats.
+ * heartbeats within that time.
  *
  * <p>A peer that misses its heartbeats may be alive but slow, for example because disk I/O is
  * blocking its only thread. Its connection is therefore not closed immediately. If the peer answers
@@ -31,8 +30,7 @@ final class Heartbeats {
   private volatile long silentNs; // written on the connection's thread
 
   /**
-   * Starts the heartbeats, on the connection's thread and after the handshake. The other side's
-   * timeout is 0 if it does not support heartbeats.
+   * Starts the heartbeats, on the connection's thread and after the handshake.
    */
   Heartbeats(Channel channel, Times times, long othersSilenceMs) {
     this.channel = channel;
@@ -41,7 +39,6 @@ final class Heartbeats {
     long othersSilenceNs = TimeUnit.MILLISECONDS.toNanos(othersSilenceMs);
     long hastierNs = Math.min(times.silence().toNanos(), othersSilenceNs);
     this.beatNs = Math.max(MIN_BEAT_NS, hastierNs / BEATS);
-    if (othersSilenceMs > 0) {
       frames.heartbeats = true;
       // With a fixed delay: after a pause of this process, waiting bytes are read before the next.
       Future<?> beats =
@@ -49,7 +46,6 @@ final class Heartbeats {
               .eventLoop()
               .scheduleWithFixedDelay(this::beat, beatNs, beatNs, TimeUnit.NANOSECONDS);
       channel.closeFuture().addListener(_ -> beats.cancel(false));
-    }
   }
 
   private void beat() {

@@ -21,7 +21,7 @@
  *    10      zero      2
  *    12      crc32c    4     checksum of all other bytes of the frame
  *    16      id        8     matches a reply to its request. In the handshake, it holds the
- *                            sender's heartbeat timeout in ms (0 if heartbeats are unsupported)
+ *                            sender's heartbeat timeout in ms
  *    24      payload
  * </pre>
  *
@@ -35,7 +35,7 @@
  * keys uses TLS and refuses connections without it. The handshake and all frames then travel inside
  * the encrypted connection, and each node's certificate must contain that node's name.
  *
- * <p>Both sides of a connection send heartbeats, if both support them. If a node receives nothing
+ * <p>Both sides of a connection send heartbeats. If a node receives nothing
  * from a peer for four seconds, it considers the peer unreachable and tries to open a new
  * connection. If the peer turns out to be merely slow, the old connection stays in use. When a
  * network outage ends, the first reply arrives after about a second, however long the outage

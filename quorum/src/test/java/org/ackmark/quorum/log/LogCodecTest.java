@@ -46,7 +46,6 @@ class LogCodecTest {
   private static List<Message> messages() {
     return List.of(
         new LogRequest.Describe(),
-        new LogRequest.Unaddressed(new LogRequest.Prepare(TERM)),
         addressed(Samples.ENROL),
         addressed(new LogRequest.Prepare(TERM)),
         addressed(new LogRequest.Fetch(TERM, 12, 1 << 20)),
@@ -109,6 +108,19 @@ class LogCodecTest {
             .count(),
         types::toString);
     assertTrue(messages().stream().allMatch(CODEC::covers));
+  }
+
+  @Test
+  void shouldRefuseARequestThatNamesNoSession() {
+    assertThrows(BadMessageException.class, () -> read(bytes(new LogRequest.Prepare(TERM))));
+    assertThrows(BadMessageException.class, () -> read(bytes(new LogRequest.Fetch(TERM, 0, 0))));
+  }
+
+  /** Nodes of different versions run together during an upgrade. */
+  @Test
+  void shouldNotChangeTheBytesOfDescribe() {
+    assertEquals(
+        ByteBuffer.allocate(25).put(0, (byte) 2), ByteBuffer.wrap(bytes(new LogRequest.Describe())));
   }
 
   @Test

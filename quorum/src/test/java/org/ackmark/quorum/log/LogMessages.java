@@ -81,7 +81,7 @@ public final class LogMessages {
 
   /** A request in no term, which every replica that follows somebody refuses. */
   public static Message powerless() {
-    return new LogRequest.Prepare(Term.NONE);
+    return new LogRequest.Addressed(0, 0, new LogRequest.Prepare(Term.NONE));
   }
 
   /** Whether a replica that follows somebody refuses it. */

@@ -111,37 +111,4 @@ class UpgradeTest {
       assertEquals(LAST_LSN, logs.replica(CYRENE).log().appendedLsn());
     }
   }
-
-  @Test
-  void shouldRefuseALeaderOfAReleasedVersion() throws Exception {
-    byte[] prepare = {1, 0, 0, 0, 0, 0, 0, 0, 9, 0, 0, 0, 0}; // of term 9.0
-    Message request = new LogCodec().read(new WireIn(ByteBuffer.wrap(prepare)));
-    try (Replica replica = ReplicaCrashTest.open(new SimDisk("follower"), false)) {
-      assertInstanceOf(Failed.class, ReplicaCrashTest.ask(replica, (LogRequest) request));
-      assertEquals(Term.NONE, replica.promised());
-      assertSays("the leader runs an earlier version", replica.state().problem().orElseThrow());
-    }
-  }
-
-  @Test
-  void shouldNameAFollowerOfAReleasedVersion() {
-    try (SimLogs logs = SimLogs.of(3)) {
-      LogCluster sound = logs.cluster(ATHENS);
-      Network released = // answers the request for a description as one for records of term 0.0
-          (_, to, _, listener) ->
-              sound.timer().schedule(0, () -> listener.replied(to, new Refused(new Term(2, 1))));
-      LogCluster cluster =
-          new LogCluster(
-              ATHENS,
-              logs.members,
-              logs.quorum,
-              released,
-              sound.timer(),
-              sound.workers(),
-              sound.options());
-      assertSays(
-          "byzantium: the replica runs an earlier version",
-          logs.refusal(QuorumWal.start(cluster, logs.replica(ATHENS)).toCompletableFuture()));
-    }
-  }
 }

@@ -52,9 +52,11 @@ record Prediction(Fate fate, int frames) {
   }
 
   private static boolean right(ByteBuffer frame, Codecs codecs, Predicate<Message> valid) {
-    boolean request = frame.get(8) == 5 && frame.getShort(10) == 0;
-    if (!request || frame.getInt(12) != Frame.crc(frame)) {
+    if (frame.getShort(10) != 0 || frame.getInt(12) != Frame.crc(frame)) {
       return false;
+    }
+    if (frame.get(8) != 5) {
+      return frame.get(8) == 7; // a heartbeat
     }
     try {
       ByteBuffer payload = frame.slice(24, frame.limit() - 24);

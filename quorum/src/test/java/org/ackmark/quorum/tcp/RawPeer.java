@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -42,10 +43,10 @@ final class RawPeer implements Closeable {
     return new RawPeer(socket);
   }
 
-  /** Connects, proves that it knows the secret, and knows no heartbeats. */
+  /** Connects, and proves that it knows the secret. It sends no heartbeats. */
   static RawPeer member(InetSocketAddress address, TcpOptions options, NodeId self, NodeId other)
       throws IOException {
-    return member(address, options, Duration.ZERO, self, other);
+    return member(address, options, options.times().silence(), self, other);
   }
 
   /** The same, but it says how long it waits for a heartbeat. */
@@ -149,12 +150,24 @@ final class RawPeer implements Closeable {
     return frame;
   }
 
+  /** Like {@link #readAny}, but skips heartbeats, which do not extend the timeout. */
+  Frame read() throws IOException {
+    long deadlineNs = System.nanoTime() + Duration.ofMillis(socket.getSoTimeout()).toNanos();
+    Frame frame = readAny();
+    for (; frame != null && frame.kind() == FrameKind.HEARTBEAT; frame = readAny()) {
+      if (deadlineNs - System.nanoTime() < 0) {
+        throw new SocketTimeoutException("only heartbeats came");
+      }
+    }
+    return frame;
+  }
+
   /**
    * The next frame; null when the other side has ended the connection.
    *
-   * @throws java.net.SocketTimeoutException when it does neither
+   * @throws SocketTimeoutException when it does neither
    */
-  Frame read() throws IOException {
+  Frame readAny() throws IOException {
     try {
       byte[] head = new byte[Frame.HEADER_BYTES];
       in.readFully(head);

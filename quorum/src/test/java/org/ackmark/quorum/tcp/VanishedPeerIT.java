@@ -105,7 +105,7 @@ class VanishedPeerIT {
     Duration silence = Duration.ofMillis(80);
     try (RawPeer idle = RawPeer.member(address, LONG_TIMEOUT, silence, BYZANTIUM, ATHENS)) {
       for (int i = 0; i < 3; i++) {
-        assertEquals(FrameKind.HEARTBEAT, idle.read().kind());
+        assertEquals(FrameKind.HEARTBEAT, idle.readAny().kind());
       }
     }
   }
@@ -152,19 +152,6 @@ class VanishedPeerIT {
     next.reach(ATHENS, address);
     await(true, next);
     assertEquals(new Text("hello"), answered(next, BYZANTIUM));
-  }
-
-  @Test
-  void shouldSendNoHeartbeatToAReleasedNodeThatKnowsNone() throws Exception {
-    TcpNetwork node = network(ATHENS, OPTIONS);
-    InetSocketAddress address = node.listen(ANY_PORT, (_, _) -> ECHO);
-    try (RawPeer released = RawPeer.member(address, OPTIONS, BYZANTIUM, ATHENS)) {
-      TimeUnit.MILLISECONDS.sleep(2 * OPTIONS.times().silence().toMillis());
-      Codecs codecs = new Codecs(List.of(new TextCodec()));
-      released.send(RawPeer.request(codecs, 7, new Text("hello")));
-      assertEquals(FrameKind.REPLY, released.read().kind());
-      assertEquals(1, node.callers());
-    }
   }
 
   /** A pod that was moved: its name stays, and its address doesn't. */
