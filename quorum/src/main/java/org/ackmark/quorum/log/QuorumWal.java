@@ -22,6 +22,7 @@ import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalCounters;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.commit.Closing;
 import org.ackmark.wal.commit.Epoch;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.store.Backup;
@@ -59,8 +60,8 @@ import org.ackmark.wal.store.LogOpener;
  * replicas have such a backlog.
  *
  * <p>With {@link Workers#onNetwork}, listeners run on the network thread, which must never wait for
- * replicas. On that thread, {@code append} fails immediately if the buffer is full, {@code close}
- * closes the log without waiting, and other blocking calls throw an {@link IllegalStateException}.
+ * replicas. On that thread, {@code append} fails immediately if the buffer is full, {@link #close}
+ * does not wait for the followers, and other blocking calls throw an {@link IllegalStateException}.
  * Thread-safe.
  */
 public final class QuorumWal
@@ -74,6 +75,9 @@ public final class QuorumWal
   private final AtomicBoolean closed = new AtomicBoolean();
   private final Reads reads;
   private final TruncationLock gate;
+  private final Closing closing = Closing.of(this::settleAndRelease);
+  private volatile boolean released; // closing has ended, whether it succeeded or not
+  private volatile boolean workersAreDue; // the replica is closed, and they are not
 
   private QuorumWal(LogCluster cluster, Replica own, Rules rules) {
     this.cluster = cluster;
@@ -421,33 +425,55 @@ public final class QuorumWal
    * {@inheritDoc} Waits until W replicas have synced every appended record, and closes this node's
    * replica.
    *
-   * @throws TooFewReplicasException when the sync times out; all resources are still closed. If it
-   *     is the leader's own disk that does not answer, they are closed once it does
+   * <p>The network thread of {@link Workers#onNetwork}, or that of a simulation, can't wait for the
+   * followers. There the log is closed at once, and the call throws unless they have synced
+   * everything already.
+   *
+   * @throws TooFewReplicasException when W replicas have not synced every record in time; all
+   *     resources are still closed. If it is the leader's own disk that does not answer, they are
+   *     closed once it does
+   * @throws IllegalStateException on the network thread, while another call is closing the log
    */
   @Override
   public void close() throws IOException {
-    if (!closed.get()) {
-      gate.requireOutside("close");
+    gate.requireOutside("close");
+    if (!cluster.workers().mayBlock() && closed.getAndSet(true) && !released) {
+      throw new IllegalStateException(
+          "call=close would deadlock, because another call is closing the log and needs this"
+              + " thread");
     }
-    if (!closed.compareAndSet(false, true)) {
-      return;
+    try (Closeable _ = this::closeWorkers) { // not among the steps, for which a listener may wait
+      closing.close();
     }
+  }
+
+  private void settleAndRelease() throws IOException {
+    boolean mayWait = !closed.getAndSet(true); // otherwise the network thread has come first
     boolean working = leader.isWorking();
     long startNs = System.nanoTime();
     try (Closeable _ = () -> release(working, System.nanoTime() - startNs);
         Closeable _ = this::end) {
-      settle();
+      settle(mayWait);
     } catch (Error e) {
       closed.set(false); // the local log may still hold the directory
       throw e;
+    } finally {
+      released = closed.get();
     }
   }
 
-  private void settle() throws IOException {
+  private void settle(boolean mayWait) throws IOException {
     long lsn = appendedLsn();
-    if (lsn > 0 && leader.isWorking() && cluster.workers().mayBlock()) {
-      Level memory = Level.RECEIVED;
-      leader.awaitUninterrupted(lsn, own.log().level() == memory ? memory : Level.SYNCED);
+    Level level = own.log().level() == Level.RECEIVED ? Level.RECEIVED : Level.SYNCED;
+    if (lsn == 0 || !leader.isWorking()) {
+      return;
+    }
+    if (mayWait) {
+      leader.awaitUninterrupted(lsn, level);
+    } else if (lsn > leader.lsnAt(level)) {
+      throw new TooFewReplicasException(
+          "the log was closed before lsn=" + lsn + " reached " + level,
+          "the network thread can't wait for replicas; close the log on another thread");
     }
   }
 
@@ -470,14 +496,26 @@ public final class QuorumWal
   }
 
   private void releaseNow() throws IOException {
-    try (own;
-        OwnDisk _ = leader.ownDisk) {
-      cluster.workers().close();
+    try (own) {
+      leader.ownDisk.close();
+    } finally {
+      workersAreDue = true;
+    }
+  }
+
+  /** A later call leaves them alone: the network may be closed, or another log may use them. */
+  private void closeWorkers() {
+    if (workersAreDue) {
+      try {
+        cluster.workers().close();
+      } finally {
+        workersAreDue = false;
+      }
     }
   }
 
   private void releaseQuietly() {
-    try {
+    try (Closeable _ = this::closeWorkers) {
       releaseNow();
     } catch (IOException | IllegalStateException e) {
       // the caller of close has had an error already

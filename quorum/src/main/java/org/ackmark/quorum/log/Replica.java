@@ -16,6 +16,7 @@ import org.ackmark.wal.AckListener;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.commit.Closing;
 import org.ackmark.wal.directory.FailStopDisk;
 import org.ackmark.wal.directory.ReplicaDirectory;
 import org.ackmark.wal.directory.SnapshotCopies;
@@ -44,6 +45,7 @@ public final class Replica implements Service, Closeable {
   private final Disk disk;
   private final Rules rules;
   private final long firstSession;
+  private final Closing closing = Closing.of(this::stopServing);
 
   private Replica(Disk disk, TermedLog copy, Installer installer, Workers workers, Rules rules) {
     this.disk = disk;
@@ -301,14 +303,21 @@ public final class Replica implements Service, Closeable {
     }
   }
 
-  /** Closes the log, which syncs it. Later requests get a failure as their reply. */
+  /**
+   * Closes the log, which syncs it. Later requests get a failure as their reply. Blocks on disk
+   * I/O. A second call waits for the first, and throws if that has failed.
+   */
   @Override
   public void close() throws IOException {
-    boolean working = acceptor.close();
     try (Wal _ = log()) {
-      installer.close();
-      copy.close(working);
+      closing.close();
     }
+  }
+
+  private void stopServing() throws IOException {
+    boolean working = acceptor.close();
+    installer.close();
+    copy.close(working);
   }
 
   Disk disk() {

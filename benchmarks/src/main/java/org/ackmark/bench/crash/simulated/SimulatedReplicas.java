@@ -21,6 +21,7 @@ import org.ackmark.quorum.log.LogCluster;
 import org.ackmark.quorum.log.LogOptions;
 import org.ackmark.quorum.log.QuorumWal;
 import org.ackmark.quorum.log.Replica;
+import org.ackmark.quorum.log.TooFewReplicasException;
 import org.ackmark.quorum.log.Workers;
 import org.ackmark.quorum.net.EmulatedLinks;
 import org.ackmark.quorum.net.LocalNetwork;
@@ -103,8 +104,16 @@ final class SimulatedReplicas implements Closeable {
 
   /** On the network's thread, a leader closes without waiting for its followers. */
   private static void closeOn(Executor thread, Wal log) throws IOException {
-    Future<Void> closed = Tasks.start(thread, log::close);
+    Future<Void> closed = Tasks.start(thread, () -> abandon(log));
     Uninterrupted.run(() -> Tasks.result(closed, "the leader could not be closed"));
+  }
+
+  private static void abandon(Wal log) throws IOException {
+    try {
+      log.close();
+    } catch (TooFewReplicasException e) {
+      // the log is closed all the same, and the trial may have kept records from its followers
+    }
   }
 
   private Wal lead(int leader, Network links, Workers workers) throws IOException {
