@@ -64,8 +64,7 @@ import org.ackmark.wal.store.LogOpener;
  * does not wait for the followers, and other blocking calls throw an {@link IllegalStateException}.
  * Thread-safe.
  */
-public final class QuorumWal
-    implements Wal, AcknowledgesByWatermark, Backup.Identified {
+public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Identified {
   /** The maximum number of bytes of a request that brings one record, without the record. */
   private static final int MAX_REQUEST_HEAD_BYTES = 1 << 10;
 

@@ -29,9 +29,7 @@ final class Heartbeats {
   private final long beatNs;
   private volatile long silentNs; // written on the connection's thread
 
-  /**
-   * Starts the heartbeats, on the connection's thread and after the handshake.
-   */
+  /** Starts the heartbeats, on the connection's thread and after the handshake. */
   Heartbeats(Channel channel, Times times, long othersSilenceMs) {
     this.channel = channel;
     this.frames = channel.pipeline().get(FrameDecoder.class);
@@ -39,13 +37,13 @@ final class Heartbeats {
     long othersSilenceNs = TimeUnit.MILLISECONDS.toNanos(othersSilenceMs);
     long hastierNs = Math.min(times.silence().toNanos(), othersSilenceNs);
     this.beatNs = Math.max(MIN_BEAT_NS, hastierNs / BEATS);
-      frames.heartbeats = true;
-      // With a fixed delay: after a pause of this process, waiting bytes are read before the next.
-      Future<?> beats =
-          channel
-              .eventLoop()
-              .scheduleWithFixedDelay(this::beat, beatNs, beatNs, TimeUnit.NANOSECONDS);
-      channel.closeFuture().addListener(_ -> beats.cancel(false));
+    frames.heartbeats = true;
+    // With a fixed delay: after a pause of this process, waiting bytes are read before the next.
+    Future<?> beats =
+        channel
+            .eventLoop()
+            .scheduleWithFixedDelay(this::beat, beatNs, beatNs, TimeUnit.NANOSECONDS);
+    channel.closeFuture().addListener(_ -> beats.cancel(false));
   }
 
   private void beat() {

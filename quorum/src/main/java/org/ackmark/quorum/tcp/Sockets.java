@@ -37,8 +37,7 @@ final class Sockets {
   /**
    * Makes the kernel end a connection whose other host acknowledges nothing for that long (tcp(7),
    * TCP_USER_TIMEOUT), even when no data is sent. This also holds while the network thread is
-   * blocked. A short
-   * limit would also end connections to peers that are alive but read nothing.
+   * blocked. A short limit would also end connections to peers that are alive but read nothing.
    */
   static void giveUpAfter(Duration limit, ChannelConfig config) {
     config.setOption(ChannelOption.SO_KEEPALIVE, true);

@@ -35,11 +35,11 @@
  * keys uses TLS and refuses connections without it. The handshake and all frames then travel inside
  * the encrypted connection, and each node's certificate must contain that node's name.
  *
- * <p>Both sides of a connection send heartbeats. If a node receives nothing
- * from a peer for four seconds, it considers the peer unreachable and tries to open a new
- * connection. If the peer turns out to be merely slow, the old connection stays in use. When a
- * network outage ends, the first reply arrives after about a second, however long the outage
- * lasted. That delay is the time that TCP waits before it retries a connection attempt.
+ * <p>Both sides of a connection send heartbeats. If a node receives nothing from a peer for four
+ * seconds, it considers the peer unreachable and tries to open a new connection. If the peer turns
+ * out to be merely slow, the old connection stays in use. When a network outage ends, the first
+ * reply arrives after about a second, however long the outage lasted. That delay is the time that
+ * TCP waits before it retries a connection attempt.
  *
  * <p>A message is dropped if the peer is not connected, or if too much data is already queued for
  * the peer. The replication protocols recover by resending their requests.

@@ -120,7 +120,8 @@ class LogCodecTest {
   @Test
   void shouldNotChangeTheBytesOfDescribe() {
     assertEquals(
-        ByteBuffer.allocate(25).put(0, (byte) 2), ByteBuffer.wrap(bytes(new LogRequest.Describe())));
+        ByteBuffer.allocate(25).put(0, (byte) 2),
+        ByteBuffer.wrap(bytes(new LogRequest.Describe())));
   }
 
   @Test
