@@ -23,6 +23,7 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalFailedException;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.sim.Operation;
 import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.Bytes;
@@ -71,7 +72,7 @@ class QuorumCloseTest {
         new LogCluster(
             ATHENS,
             List.of(ATHENS, BYZANTIUM),
-            new Quorum(2, 2, 1, Level.WRITTEN),
+            new Quorum(2, 2, 2, Level.WRITTEN),
             network,
             timer,
             workers,
@@ -82,14 +83,15 @@ class QuorumCloseTest {
   /** The record is acknowledged, and the follower's next sync waits for {@link #thaw}. */
   private Wal withUnsyncedRecord(Workers workers) throws Exception {
     Wal log = leader(workers).open(leadersDisk, 0);
-    log.commit(log.append(ByteBuffer.allocate(8)));
     freezeFollower();
+    log.commit(log.append(ByteBuffer.allocate(8)));
     return log;
   }
 
   private void freezeFollower() {
     followersDisk.hook(operation -> {
-      if (operation.kind() == Operation.Kind.SYNC) {
+      if (operation.kind() == Operation.Kind.SYNC
+          && SegmentName.segmentNumber(operation.name()).isPresent()) {
         syncing.countDown();
         Uninterrupted.run(thaw::await);
       }
@@ -141,8 +143,8 @@ class QuorumCloseTest {
   void shouldNotReturnFromASecondCloseOfAStoreBeforeTheSync() throws Exception {
     LogStore store =
         LogStore.open(leadersDisk, leader(Workers.threads("athens")), StoreOptions.DEFAULTS);
-    store.put(Bytes.utf8("key"), Bytes.EMPTY);
     freezeFollower();
+    store.put(Bytes.utf8("key"), Bytes.EMPTY);
 
     closeTwice(store);
     leadersDisk.lock().close();

@@ -256,7 +256,7 @@ class QuorumWalTest {
       long lsn = log.append(record("b"));
       log.commit(lsn, (at, failure) -> notified.add(at + " " + (failure == null)));
       log.commit(1, (at, failure) -> notified.add(at + " " + (failure == null)));
-      log.close();
+      assertThrows(TooFewReplicasException.class, log::close);
       assertEquals(List.of("1 true", "2 false"), notified);
       logs.settle();
       assertEquals(2, notified.size());
