@@ -17,6 +17,14 @@ final class ReturningCallers {
    */
   private static final long MAX_GATHER_NS = 3_000_000;
 
+  /**
+   * A carrier serves one of the scheduler's queues until that is empty. If the timer went on
+   * requesting records, the callers that it acknowledges would keep their queue filled, and a caller
+   * that has yielded would starve in another. So the time is four times as long for each such
+   * caller, up to this many.
+   */
+  private static final int MAX_LEFT_BEHIND = 3;
+
   /** The first caller gives way so often to those that have yet to run. */
   private static final int MAX_YIELDS = 16;
 
@@ -30,6 +38,7 @@ final class ReturningCallers {
   private final Timer timer;
   private final AtomicInteger blocked =
       new AtomicInteger(); // with those woken that have yet to run
+  private final AtomicInteger gatherers = new AtomicInteger(); // with those that were left behind
   private final AtomicLong gatheredLsn = new AtomicLong(NOBODY); // NOBODY unless a caller gathers
 
   ReturningCallers(Leader leader, Level level, Timer timer) {
@@ -51,11 +60,13 @@ final class ReturningCallers {
     if (!areReturning() || !gatheredLsn.compareAndSet(NOBODY, lsn)) {
       return false;
     }
+    long limitNs = MAX_GATHER_NS << (2 * Math.min(gatherers.getAndIncrement(), MAX_LEFT_BEHIND));
     try {
-      Timer.Pending late = timer.schedule(MAX_GATHER_NS, this::request);
-      gather(System.nanoTime() + MAX_GATHER_NS);
+      Timer.Pending late = timer.schedule(limitNs, this::request);
+      gather(System.nanoTime() + limitNs);
       late.cancel();
     } finally {
+      gatherers.decrementAndGet();
       request();
     }
     return true;
