@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.ackmark.wal.commit.DefaultEngine;
+import org.ackmark.wal.directory.SnapshotCopies;
+import org.ackmark.wal.io.Disk;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +117,21 @@ class RepackagingTest {
   }
 
   @Test
+  void shouldCopySnapshotsWithAndWithoutItsServiceFiles() throws Exception {
+    assertTrue(ServiceLoader.load(SnapshotCopies.Provider.class).findFirst().isPresent());
+    entries.keySet().removeIf(name -> name.startsWith("META-INF/"));
+    URL[] jars = {jar().toUri().toURL()};
+    try (URLClassLoader loader = new URLClassLoader(jars, ClassLoader.getPlatformClassLoader())) {
+      Object copies =
+          loader
+              .loadClass(SnapshotCopies.class.getName())
+              .getMethod("in", loader.loadClass(Disk.class.getName()))
+              .invoke(null, (Object) null);
+      assertSame(loader, copies.getClass().getClassLoader());
+    }
+  }
+
+  @Test
   void shouldOpenWhenItsClassesAreRelocatedAndItsServiceFileIsNot() throws Exception {
     byte[] service = entries.remove(SERVICE_FILE);
     rename("ackmark/wal", "example/wal");
@@ -141,11 +158,11 @@ class RepackagingTest {
   }
 
   @Test
-  void shouldOpenAsAnAutomaticModule() throws Exception {
+  void shouldOpenAsItsOwnModule() throws Exception {
     assertOpensOnModulePath();
   }
 
-  /** An application makes such a module for jlink. */
+  /** An application that merges the library into its own module. */
   @Test
   void shouldOpenAsAnExplicitModuleThatDeclaresNoService() throws Exception {
     ModuleAttribute module =
