@@ -23,7 +23,7 @@
     <bookkeeper.version>4.18.2</bookkeeper.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
     <h2.version>2.6.260</h2.version>
-    <lmdbjava.version>0.9.3</lmdbjava.version>
+    <lmdbjava.version>0.10.0</lmdbjava.version>
     <rocksdb.version>11.14.0</rocksdb.version>
   </properties>
 

@@ -55,11 +55,18 @@ final class LmdbEngine implements GroupedStore.Engine {
 
   private LmdbEngine(Path directory) {
     environment =
-        Env.create(DirectBufferProxy.PROXY_DB)
-            .setMapSize(MAP_BYTES)
-            .setMaxReaders(MAX_READERS)
-            .open(directory.toFile(), EnvFlags.MDB_NOTLS);
-    table = environment.openDbi("entries", DbiFlags.MDB_CREATE);
+        Env.builder(DirectBufferProxy.PROXY_DB)
+            .mapSize(MAP_BYTES)
+            .maxReaders(MAX_READERS)
+            .flags(EnvFlags.MDB_NOTLS)
+            .open(directory);
+    table =
+        environment
+            .dbiBuilder()
+            .name("entries")
+            .defaultComparator()
+            .flags(DbiFlags.MDB_CREATE)
+            .open();
   }
 
   @Override
@@ -81,7 +88,7 @@ final class LmdbEngine implements GroupedStore.Engine {
   private <T> T read(byte[] key, Function<Reader, T> reading) {
     Reader reader = idle.poll();
     if (reader == null) {
-      ByteBuffer memory = ByteBuffer.allocateDirect(environment.getMaxKeySize());
+      ByteBuffer memory = ByteBuffer.allocateDirect(environment.maxKeySize());
       reader = new Reader(environment.txnRead(), memory, new UnsafeBuffer());
     } else {
       reader.transaction.renew();

@@ -43,10 +43,17 @@ final class TableOfRecords implements GroupedLog.Store {
     Set<EnvFlags> flags = EnumSet.of(EnvFlags.MDB_NOLOCK, given);
     syncsRoot = !flags.contains(EnvFlags.MDB_NOMETASYNC);
     environment =
-        Env.create(DirectBufferProxy.PROXY_DB)
-            .setMapSize(Math.max(MIN_MAP_BYTES, 2 * Preallocation.bytes()))
-            .open(directory.toFile(), flags.toArray(EnvFlags[]::new));
-    table = environment.openDbi("records", DbiFlags.MDB_CREATE);
+        Env.builder(DirectBufferProxy.PROXY_DB)
+            .mapSize(Math.max(MIN_MAP_BYTES, 2 * Preallocation.bytes()))
+            .flags(flags.toArray(EnvFlags[]::new))
+            .open(directory);
+    table =
+        environment
+            .dbiBuilder()
+            .name("records")
+            .defaultComparator()
+            .flags(DbiFlags.MDB_CREATE)
+            .open();
     try (Txn<DirectBuffer> transaction = environment.txnRead()) {
       records = table.stat(transaction).entries;
     }
