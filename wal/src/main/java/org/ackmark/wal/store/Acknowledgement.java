@@ -1,6 +1,8 @@
 package org.ackmark.wal.store;
 
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
@@ -31,6 +33,28 @@ record Acknowledgement(Wal log, Level level) {
   void await(long lsn, AckListener listener) throws IOException {
     requestCommit(lsn);
     log.await(lsn, level, listener);
+  }
+
+  /** Brings the acknowledged records up to {@code lsn} to another level, if the log has it. */
+  CompletionStage<Level> raise(long lsn, Level wanted) throws IOException {
+    if (log.level() == Level.RECEIVED) {
+      return CompletableFuture.completedStage(Level.RECEIVED);
+    }
+    if (wanted.compareTo(level) <= 0 || lsn < log.firstLsn() || lsn <= log.durableLsn()) {
+      return CompletableFuture.completedStage(wanted);
+    }
+    CompletableFuture<Level> reached = new CompletableFuture<>();
+    log.await(
+        lsn,
+        wanted,
+        (_, failure) -> {
+          if (failure == null) {
+            reached.complete(wanted);
+          } else {
+            reached.completeExceptionally(failure);
+          }
+        });
+    return reached;
   }
 
   /** An LSN up to which every record is acknowledged; later ones may be, too. */

@@ -3,7 +3,9 @@ package org.ackmark.wal.store;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.ackmark.wal.Level;
 
 /**
  * The interface of an ordered key-value store, independent of how the data is stored.
@@ -44,6 +46,27 @@ public interface KeyValue extends AutoCloseable {
    * @param limit the maximum number of entries to return, at least 1
    */
   List<Entry> scan(Bytes from, Bytes to, int limit) throws IOException, InterruptedException;
+
+  /**
+   * Returns the keys from {@code from} on, in order, as the changes that copy them to another
+   * store. Unlike {@link #scan}, this includes the tombstones.
+   *
+   * @param limit the maximum number of changes to return, at least 1
+   */
+  default List<Change> export(Bytes from, int limit) throws IOException, InterruptedException {
+    throw new UnsupportedOperationException("this store can't list its tombstones");
+  }
+
+  /**
+   * Brings every visible write to a durability level, without waiting. The stage completes like
+   * that of {@link #writeAsync}, or at once if the writes are there already.
+   *
+   * @return the level reached: {@code wanted}, or {@link Level#RECEIVED} for a store that can't
+   *     promise more
+   */
+  default CompletionStage<Level> reach(Level wanted) {
+    return CompletableFuture.completedStage(Level.RECEIVED);
+  }
 
   /**
    * Writes a batch. Readers see all of it or nothing, also after a crash. Blocks until the store

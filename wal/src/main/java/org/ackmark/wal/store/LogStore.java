@@ -186,6 +186,20 @@ public final class LogStore implements KeyValue {
     return visible().scan(from, to, limit);
   }
 
+  @Override
+  public List<Change> export(Bytes from, int limit) throws IOException {
+    return visible().export(from, limit);
+  }
+
+  @Override
+  public CompletionStage<Level> reach(Level wanted) {
+    try {
+      return acknowledgement.raise(visible().lsn(), wanted);
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
   StoreState visible() throws IOException {
     if (closed) {
       throw new WalClosedException("the store is closed");

@@ -29,10 +29,18 @@ record StoreState(long lsn, long logBytes, Table table) {
   }
 
   List<Entry> scan(Bytes from, Bytes to, int limit) {
+    return table.scan(from, to, checked(limit));
+  }
+
+  List<Change> export(Bytes from, int limit) {
+    return table.export(from, checked(limit));
+  }
+
+  private static int checked(int limit) {
     if (limit < 1) {
       throw new IllegalArgumentException("limit=" + limit + ", must be at least 1");
     }
-    return table.scan(from, to, limit);
+    return limit;
   }
 
   /** Returns the same contents at the LSN {@code later}; the records between changed nothing. */

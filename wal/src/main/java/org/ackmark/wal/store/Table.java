@@ -3,6 +3,7 @@ package org.ackmark.wal.store;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * An immutable map from keys to their {@linkplain Cells cells}, in the order of the keys. It is a
@@ -36,16 +37,43 @@ record Table(Node root, long edition, long size, long bytes) {
   /** Returns the entries with {@code from <= key < to} that have a value, at most {@code limit}. */
   List<Entry> scan(Bytes from, Bytes to, int limit) {
     List<Entry> found = new ArrayList<>(Math.min(limit, 128));
-    scan(root, from, to, limit, found);
+    walk(
+        root,
+        from,
+        cell -> {
+          if (to.sizeBytes() > 0 && Cells.compare(cell, to.array, to.from, to.to) >= 0) {
+            return false;
+          }
+          if (Cells.hasValue(cell)) {
+            found.add(new Entry(Cells.key(cell), Cells.value(cell), Cells.version(cell)));
+          }
+          return found.size() < limit;
+        });
     return found;
   }
 
-  /** Returns whether the scan goes on; {@code from} is null if the node lies wholly above it. */
-  private static boolean scan(Node node, Bytes from, Bytes to, int limit, List<Entry> found) {
+  /** Returns the values and tombstones with {@code from <= key}, at most {@code limit}. */
+  List<Change> export(Bytes from, int limit) {
+    List<Change> found = new ArrayList<>();
+    walk(
+        root,
+        from,
+        cell -> {
+          found.add(
+              Cells.hasValue(cell)
+                  ? new Change.Put(Cells.key(cell), Cells.value(cell), Cells.version(cell))
+                  : new Change.Delete(Cells.key(cell), Cells.version(cell)));
+          return found.size() < limit;
+        });
+    return found;
+  }
+
+  /** Returns whether the walk goes on; {@code from} is null if the node lies wholly above it. */
+  private static boolean walk(Node node, Bytes from, Predicate<byte[]> goesOnAfter) {
     if (!node.isLeaf()) {
       int first = from == null ? 0 : node.route(from.array, from.from, from.to);
       for (int i = first; i < node.size(); i++) {
-        if (!scan(node.children[i], i == first ? from : null, to, limit, found)) {
+        if (!walk(node.children[i], i == first ? from : null, goesOnAfter)) {
           return false;
         }
       }
@@ -53,15 +81,8 @@ record Table(Node root, long edition, long size, long bytes) {
     }
     int first = from == null ? 0 : node.search(from.array, from.from, from.to);
     for (int i = first < 0 ? -first - 1 : first; i < node.size(); i++) {
-      byte[] cell = node.keys[i];
-      if (to.sizeBytes() > 0 && Cells.compare(cell, to.array, to.from, to.to) >= 0) {
+      if (!goesOnAfter.test(node.keys[i])) {
         return false;
-      }
-      if (Cells.hasValue(cell)) {
-        found.add(new Entry(Cells.key(cell), Cells.value(cell), Cells.version(cell)));
-        if (found.size() == limit) {
-          return false;
-        }
       }
     }
     return true;

@@ -55,6 +55,20 @@ class AcknowledgementLevelTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(
+      value = Variant.class,
+      names = {"BUFFERED", "ASYNC", "GROUP"})
+  void shouldNotLoseWhatItHasBroughtToAHigherLevel(Variant variant) throws Exception {
+    Machine machine = Machine.simulated(variant);
+    try (LogStore store = open(machine, Level.RECEIVED)) {
+      assertEquals(Level.SYNCED, store.reach(Level.SYNCED).toCompletableFuture().get());
+      store.put(A, ONE);
+      assertEquals(Level.SYNCED, store.reach(Level.SYNCED).toCompletableFuture().get());
+      assertEquals(Optional.of(ONE), after(CrashClass.POWER, machine));
+    }
+  }
+
   @Test
   void shouldLoseInALossOfPowerWhatItAcknowledgedAsWrittenAndSaySo() throws Exception {
     Machine machine = Machine.simulated(Variant.GROUP);
