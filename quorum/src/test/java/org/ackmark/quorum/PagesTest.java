@@ -25,7 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class PagesTest {
   private static final List<Path> SOURCES =
-      List.of(Path.of("src/test/java"), Path.of("../wal/src/test/java"));
+      List.of(
+          Path.of("src/test/java"),
+          Path.of("ratis/src/test/java"),
+          Path.of("../wal/src/test/java"));
 
   private static final String LOG = "src/main/java/org/ackmark/quorum/log/package-info.java";
 
