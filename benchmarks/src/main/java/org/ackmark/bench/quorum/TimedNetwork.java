@@ -59,7 +59,11 @@ final class TimedNetwork implements Network {
     }
 
     private synchronized void record(NodeId replica, Message request, TimedExchange exchange) {
-      (request instanceof RegisterMessage.Query ? reads : writes).put(replica, exchange);
+      switch (request) {
+        case RegisterMessage.Addressed(_, _, RegisterMessage.Query _) -> reads.put(replica, exchange);
+        case RegisterMessage.Addressed(_, _, RegisterMessage.Store _) -> writes.put(replica, exchange);
+        default -> {} // the coordinator identifies the replicas
+      }
       notifyAll();
     }
 

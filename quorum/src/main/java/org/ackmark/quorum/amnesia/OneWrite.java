@@ -2,7 +2,10 @@ package org.ackmark.quorum.amnesia;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.NodeId;
@@ -34,17 +37,21 @@ final class OneWrite implements AutoCloseable {
   private static final Bytes KEY = Bytes.utf8("key");
   private static final Bytes VALUE = Bytes.utf8("value");
   private static final Duration HOP = Duration.ofNanos(1_000); // much less than a sync
+  private static final Duration MEETING = Duration.ofMillis(10); // several syncs
   private static final long SEED = 1; // no random numbers are used
 
   private final SimCluster cluster = new SimCluster(SEED, LinkQuality.steady(HOP));
   private final NodeId client;
   private final List<NodeId> replicas;
+  private final Level lowest; // the quorum's level; a store with a higher one keeps to that
+  private final Map<Integer, RegisterStore> readers = new HashMap<>(); // by R
   private SimHost clientHost;
 
   /** Performs the write. Each of the first W replicas acknowledges it at the level given for it. */
   OneWrite(int n, List<Level> levels) {
     replicas = IntStream.range(0, n).mapToObj(i -> new NodeId(i, "replica-" + i)).toList();
     client = new NodeId(n, "client");
+    lowest = Collections.min(levels);
     for (int i = 0; i < n; i++) {
       cluster.add(replicas.get(i), replica(i < levels.size() ? levels.get(i) : Level.SYNCED));
     }
@@ -54,7 +61,7 @@ final class OneWrite implements AutoCloseable {
           clientHost = host;
           return Boot.client().start(host);
         });
-    write(levels);
+    write(levels.size());
   }
 
   private static Boot replica(Level level) {
@@ -68,16 +75,22 @@ final class OneWrite implements AutoCloseable {
     };
   }
 
-  private void write(List<Level> levels) {
-    int w = levels.size();
+  private void write(int w) {
+    RegisterStore writer = store(w, w);
     reachOnly((1 << w) - 1);
-    cluster.await(store(w, w).putAsync(KEY, VALUE));
+    cluster.await(writer.putAsync(KEY, VALUE));
   }
 
+  /** Returns a coordinator that has met all replicas, so that it holds no request back. */
   private RegisterStore store(int r, int w) {
-    Quorum quorum = new Quorum(replicas.size(), r, w, Level.SYNCED);
+    Quorum quorum = new Quorum(replicas.size(), r, w, lowest);
     RegisterOptions options = RegisterOptions.lww(replicas, quorum, ReadRepair.NONE);
-    return new RegisterStore(client, 0, options, clientHost.network(), clientHost.timer());
+    RegisterStore store =
+        new RegisterStore(client, 0, options, clientHost.network(), clientHost.timer());
+    cluster.network().heal();
+    cluster.await(store.readAsync(KEY));
+    cluster.runFor(MEETING);
+    return store;
   }
 
   /** Connects the client to these replicas only. */
@@ -101,9 +114,9 @@ final class OneWrite implements AutoCloseable {
 
   /** Whether a read that exactly these replicas answer does not return the write. */
   boolean isMissedBy(int answering) {
+    RegisterStore reader = readers.computeIfAbsent(Integer.bitCount(answering), r -> store(r, 1));
     reachOnly(answering);
-    int r = Integer.bitCount(answering);
-    return cluster.await(store(r, 1).readAsync(KEY)).value().filter(VALUE::equals).isEmpty();
+    return cluster.await(reader.readAsync(KEY)).value().filter(VALUE::equals).isEmpty();
   }
 
   @Override

@@ -19,9 +19,9 @@ final class ReturningCallers {
 
   /**
    * A carrier serves one of the scheduler's queues until that is empty. If the timer went on
-   * requesting records, the callers that it acknowledges would keep their queue filled, and a caller
-   * that has yielded would starve in another. So the time is four times as long for each such
-   * caller, up to this many.
+   * requesting records, the callers that it acknowledges would keep their queue filled, and a
+   * caller that has yielded would starve in another. So the time is four times as long for each
+   * such caller, up to this many.
    */
   private static final int MAX_LEFT_BEHIND = 3;
 

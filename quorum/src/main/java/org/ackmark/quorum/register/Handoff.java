@@ -25,8 +25,9 @@ public record Handoff(Mode mode, List<NodeId> fallbacks, Duration delay) {
     STRICT,
     /**
      * A hint counts as one of the W copies, unless another hint of the same write is on the same
-     * node. Writes continue while replicas are down, but R + W &gt; N no longer ensures that a read
-     * includes them. This is Dynamo's sloppy quorum (DeCandia and others, SOSP 2007).
+     * node, or that node's store can't reach the quorum's level. Writes continue while replicas are
+     * down, but R + W &gt; N no longer ensures that a read includes them. This is Dynamo's sloppy
+     * quorum (DeCandia and others, SOSP 2007).
      */
     SLOPPY
   }

@@ -2,9 +2,14 @@ package org.ackmark.quorum.register;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -15,6 +20,7 @@ import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
 import org.ackmark.quorum.net.Timer;
+import org.ackmark.wal.Level;
 import org.ackmark.wal.store.Batch;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.Entry;
@@ -23,9 +29,9 @@ import org.ackmark.wal.store.KeyValue;
 /**
  * Implements hinted handoff on a fallback node. It saves writes (hints) for unavailable replicas in
  * a dedicated store, and delivers them when the replicas are back. A hint is deleted when the
- * target replica has stored the write. Hints are as durable as the store that holds them. A hint
- * may be sent twice, or after newer writes; this is harmless, because a replica keeps only the
- * write with the highest version tag.
+ * target replica has stored the write. A hint is synced before it is acknowledged, unless the store
+ * is in memory. A hint may be sent twice, or after newer writes; this is harmless, because a
+ * replica keeps only the write with the highest version tag.
  *
  * <p>Thread-safe. A call blocks only if a read from the underlying store blocks. Keeps at most
  * about {@link #MAX_HINTS} hints and refuses more.
@@ -46,6 +52,7 @@ public final class HintStore implements Service, Closeable {
   private final ConcurrentSkipListSet<Bytes> index = new ConcurrentSkipListSet<>();
   private final AtomicInteger size = new AtomicInteger(); // of the index, whose own size() is slow
   private final AtomicBoolean scheduled = new AtomicBoolean();
+  private final Set<Bytes> onTheirWay = new HashSet<>(); // sent in this period; guarded by itself
   private volatile boolean closed;
 
   /**
@@ -53,7 +60,8 @@ public final class HintStore implements Service, Closeable {
    *
    * @param store must not be used by anything else
    * @param replicas the replicas for which hints are kept
-   * @param replayEveryNs time between attempts to send hints, in nanoseconds
+   * @param replayEveryNs time between attempts to reach a replica, in nanoseconds. One that answers
+   *     gets its hints as fast as it takes them
    * @throws IOException when the store can't be read
    * @throws InterruptedException when interrupted while reading the store
    */
@@ -95,6 +103,9 @@ public final class HintStore implements Service, Closeable {
     if (index.remove(key)) {
       size.decrementAndGet();
     }
+    synchronized (onTheirWay) {
+      onTheirWay.remove(key);
+    }
   }
 
   @Override
@@ -112,17 +123,19 @@ public final class HintStore implements Service, Closeable {
     Bytes key = HintFormat.key(hint);
     store
         .writeAsync(Batch.put(key, HintFormat.value(hint.store())))
-        .whenComplete((stored, failure) -> kept(hint, key, failure, replier));
+        .thenCompose(_ -> store.reach(Level.SYNCED))
+        .whenComplete((level, failure) -> kept(hint, key, level, failure, replier));
   }
 
-  private void kept(RegisterMessage.StoreHint hint, Bytes key, Throwable failure, Replier replier) {
+  private void kept(
+      RegisterMessage.StoreHint hint, Bytes key, Level level, Throwable failure, Replier replier) {
     if (failure != null) {
       replier.reply(new RegisterMessage.Refused(failure.toString()));
       return;
     }
     remember(key);
     replayLater();
-    replier.reply(new RegisterMessage.HintStored(hint.target()));
+    replier.reply(new RegisterMessage.HintStored(hint.target(), level));
   }
 
   private void replayLater() {
@@ -133,17 +146,28 @@ public final class HintStore implements Service, Closeable {
 
   private void replay() {
     scheduled.set(false);
-    if (closed) {
-      return;
+    synchronized (onTheirWay) {
+      onTheirWay.clear();
     }
     targets.values().forEach(this::replayTo);
     replayLater();
   }
 
+  /** Keeps the target's first hints on their way. */
   private void replayTo(NodeId target) {
     SortedSet<Bytes> hints =
         index.subSet(HintFormat.prefix(target.number()), HintFormat.prefix(target.number() + 1));
-    hints.stream().limit(AT_ONCE).forEach(key -> handOver(target, key));
+    List<Bytes> unsent = new ArrayList<>();
+    synchronized (onTheirWay) {
+      Iterator<Bytes> keys = hints.iterator();
+      for (int i = 0; i < AT_ONCE && !closed && keys.hasNext(); i++) {
+        Bytes key = keys.next();
+        if (onTheirWay.add(key)) {
+          unsent.add(key);
+        }
+      }
+    }
+    unsent.forEach(key -> handOver(target, key));
   }
 
   private void handOver(NodeId target, Bytes key) {
@@ -155,7 +179,7 @@ public final class HintStore implements Service, Closeable {
           HintFormat.store(key, value.get()),
           (from, reply) -> {
             if (reply instanceof RegisterMessage.Stored) {
-              delete(key);
+              delete(target, key);
             }
           });
     }
@@ -173,12 +197,13 @@ public final class HintStore implements Service, Closeable {
     }
   }
 
-  private void delete(Bytes key) {
+  private void delete(NodeId target, Bytes key) {
     store
         .writeAsync(Batch.delete(key))
         .whenComplete((done, failure) -> {
           if (failure == null) {
             forget(key);
+            replayTo(target);
           }
         });
   }

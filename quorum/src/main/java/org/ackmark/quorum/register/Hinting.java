@@ -44,8 +44,10 @@ record Hinting(CoordinatorContext means) {
     boolean counts = handoff.mode() == Handoff.Mode.SLOPPY && place < fallbacks.size();
     Network.ReplyListener listener =
         (from, reply) -> {
-          if (counts && reply instanceof RegisterMessage.HintStored) {
-            round.answered(replica, AS_GOOD_AS_STORED);
+          if (counts
+              && reply instanceof RegisterMessage.HintStored stored
+              && stored.level().compareTo(means.options().quorum().level()) >= 0) {
+            round.answered(replica, AS_GOOD_AS_STORED, means.members().losses());
           }
         };
     NodeId fallback = fallbacks.get(place % fallbacks.size());

@@ -18,20 +18,18 @@ public final class Incarnation {
   private Incarnation() {}
 
   /**
-   * Returns the next number, which no earlier start received. It is synced when this method
-   * returns. Blocks on disk I/O.
+   * Returns the next number, which none of the last 65,534 starts received. It is synced when this
+   * method returns. Blocks on disk I/O.
    *
    * @param store the coordinator's own store; its log must be able to sync. If it is lost or
    *     restored from a copy, numbers repeat, so the coordinator then needs a new node number
    * @return a number from 1
-   * @throws IOException when the number can't be made durable, or no numbers are left
+   * @throws IOException when the number can't be made durable
    * @throws InterruptedException when interrupted; the number may be used up
    */
   public static int next(LogStore store) throws IOException, InterruptedException {
-    int next = store.get(KEY).map(bytes -> bytes.toBuffer().getInt()).orElse(0) + 1;
-    if (next > Tag.MAX_INCARNATION) {
-      throw new IOException("incarnation=" + next + " exceeds " + Tag.MAX_INCARNATION);
-    }
+    int next =
+        store.get(KEY).map(bytes -> bytes.toBuffer().getInt()).orElse(0) % Tag.MAX_INCARNATION + 1;
     store.put(KEY, Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt(0, next)));
     store.sync();
     return next;

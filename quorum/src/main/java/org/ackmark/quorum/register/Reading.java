@@ -12,8 +12,9 @@ import org.ackmark.wal.store.Versioned;
  * The replicas' answers to one quorum read of a key.
  *
  * @param answers from R replicas or more, in the order in which they arrived
+ * @param losses the value of {@link Members#losses} when the read began
  */
-record Reading(Bytes key, Map<NodeId, RegisterMessage.Held> answers) {
+record Reading(Bytes key, Map<NodeId, RegisterMessage.Held> answers, long losses) {
 
   /** The highest tag with its value, which the read returns. */
   RegisterMessage.Held newest() {

@@ -3,6 +3,7 @@ package org.ackmark.quorum.register;
 import java.util.Optional;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.NodeId;
+import org.ackmark.wal.Level;
 import org.ackmark.wal.store.Bytes;
 
 /**
@@ -11,6 +12,15 @@ import org.ackmark.wal.store.Bytes;
  * tag always wins.
  */
 public sealed interface RegisterMessage extends Message {
+
+  /**
+   * A coordinator's request to a replica that it knows.
+   *
+   * @param stamp stands for the replica's identity as the coordinator knows it. A replica with
+   *     another identity does not serve the request, and answers with that identity
+   * @param level the level that a value must have reached before the replica answers
+   */
+  record Addressed(long stamp, Level level, Message request) implements RegisterMessage {}
 
   /** Requests the tag of a key. The reply is {@link TagHeld}. */
   record QueryTag(Bytes key) implements RegisterMessage {}
@@ -38,8 +48,8 @@ public sealed interface RegisterMessage extends Message {
   record Store(Bytes key, Tag tag, Optional<Bytes> value) implements RegisterMessage {}
 
   /**
-   * The reply to {@link Store}: the replica holds that tag or a higher one, at the level of its
-   * store.
+   * The reply to {@link Store}: the replica holds that tag or a higher one, at the level that the
+   * request named, or else at the highest level of its store.
    */
   record Stored() implements RegisterMessage {}
 
@@ -49,8 +59,8 @@ public sealed interface RegisterMessage extends Message {
    */
   record StoreHint(NodeId target, Store store) implements RegisterMessage {}
 
-  /** The reply to {@link StoreHint}: the hint is kept, at the level of the store of hints. */
-  record HintStored(NodeId target) implements RegisterMessage {}
+  /** The reply to {@link StoreHint}: the hint is kept at this level. */
+  record HintStored(NodeId target, Level level) implements RegisterMessage {}
 
   /**
    * The reply to any request that the node can't serve, for example because its log has failed or

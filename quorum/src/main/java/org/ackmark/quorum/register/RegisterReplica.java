@@ -1,25 +1,33 @@
 package org.ackmark.quorum.register;
 
 import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
-import org.ackmark.wal.store.Batch;
-import org.ackmark.wal.store.Bytes;
+import org.ackmark.wal.Level;
 import org.ackmark.wal.store.KeyValue;
-import org.ackmark.wal.store.Versioned;
 
 /**
  * One replica of a set of quorum-replicated registers. For each key, a local key-value store holds
- * the value with the highest version tag received. The replica acknowledges a write after the local
- * store has acknowledged it. The store's durability level ({@link
- * org.ackmark.wal.store.StoreOptions#withLevel}) therefore determines how durable a quorum write
- * is. Reads return only values that have reached that level.
+ * the value with the highest version tag received.
  *
- * <p>Thread-safe. A call blocks only if a read from the local store blocks.
+ * <p>The replica acknowledges a write, and returns a value, only when the store has brought it to
+ * the {@linkplain Quorum#level level of the coordinator's quorum}. If the store can't reach that
+ * level, as one in memory can't, the replica refuses. If the store's own level is higher, writes
+ * wait for that one.
+ *
+ * <p>The store also holds the replica's identity, under one reserved key. A replica that starts on
+ * an empty store in place of a lost one does not count until a coordinator has filled it from the
+ * others. A store of another node or another set never counts. See {@link RegisterStore#problems}.
+ *
+ * <p>Thread-safe. A call blocks only if a read from the local store blocks, or its buffer is full.
  */
 public final class RegisterReplica implements Service {
-  private final KeyValue store;
+  private final LocalCopy copy;
   private final Service hints;
 
   /** Creates a replica that keeps no hints. */
@@ -33,70 +41,136 @@ public final class RegisterReplica implements Service {
   /**
    * Creates a replica that passes on {@link RegisterMessage.StoreHint} messages.
    *
-   * @param store must not be written by anything else. Nothing checks that it is this node's, so an
-   *     empty, foreign or restored store can hide acknowledged writes
+   * @param store must not be written by anything else, and must support {@link KeyValue#export} and
+   *     {@link KeyValue#reach}
    * @param hints receives the hints, for example a {@link HintStore}
    */
   public RegisterReplica(KeyValue store, Service hints) {
-    this.store = store;
+    this.copy = new LocalCopy(store);
     this.hints = hints;
+  }
+
+  /**
+   * Allows a store that replaces a lost one to be filled from the replicas that are left, even if
+   * they are too few to hold every acknowledged write. <b>Writes that they lack are lost.</b> This
+   * is needed with W = 1, or after several losses at once. Blocks until the consent is synced; it
+   * lasts until the store has been filled.
+   *
+   * @throws IllegalArgumentException when the store is not empty, and has not been replaced either
+   * @throws IOException when the store fails
+   */
+  public static void acceptLoss(KeyValue store) throws IOException, InterruptedException {
+    LocalCopy copy = new LocalCopy(store);
+    Identity identity = Stages.await(copy.identified());
+    if (identity.generation() > 0 && !identity.isBehind()) {
+      throw new IllegalArgumentException("store=" + store + " is not known to have lost anything");
+    }
+    Stages.await(copy.changed(Identity::acceptingLoss));
   }
 
   @Override
   public void handle(NodeId from, Message request, Replier replier) {
-    switch (request) {
-      case RegisterMessage.QueryTag query -> replier.reply(tag(query.key()));
-      case RegisterMessage.Query query -> replier.reply(held(query.key()));
-      case RegisterMessage.Store update -> store(update, replier);
-      case RegisterMessage.StoreHint hint -> hints.handle(from, hint, replier);
-      default ->
-          throw new IllegalArgumentException("request=" + request.getClass().getSimpleName());
+    if (request instanceof RegisterMessage.StoreHint hint) {
+      hints.handle(from, hint, replier);
+      return;
     }
+    LocalCopy.reading(() -> answer(request))
+        .whenComplete((reply, failure) ->
+            replier.reply(
+                failure == null
+                    ? reply
+                    : new RegisterMessage.Refused(Stages.cause(failure).toString())));
   }
 
-  private RegisterMessage tag(Bytes key) {
-    return switch (held(key)) {
-      case RegisterMessage.Held held -> new RegisterMessage.TagHeld(held.tag());
-      case RegisterMessage refused -> refused;
+  private CompletionStage<Message> answer(Message request)
+      throws IOException, InterruptedException {
+    return switch (request) {
+      case RegisterMessage.Addressed addressed -> addressed(addressed);
+      case RegisterMessage.Query query when query.equals(Upkeep.DESCRIBE) -> described();
+      case RegisterMessage.Query _, RegisterMessage.QueryTag _, RegisterMessage.Store _ ->
+          unaddressed(request);
+      case Upkeep.Enrol enrol ->
+          copy.changed(identity -> identity.enrolled(enrol)).thenApply(Upkeep.Described::new);
+      case Upkeep.Fill fill ->
+          copy.fill(fill)
+              .thenCompose(
+                  after -> after.isPresent() ? done(new Upkeep.Filled(after.get())) : described());
+      default -> throw unknown(request);
     };
   }
 
-  private RegisterMessage held(Bytes key) {
-    try {
-      Versioned versioned = store.read(key);
-      return new RegisterMessage.Held(new Tag(versioned.version()), versioned.value());
-    } catch (IOException e) {
-      return new RegisterMessage.Refused(e.toString());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return new RegisterMessage.Refused(e.toString());
-    }
+  private CompletionStage<Message> described() {
+    return copy.identified().thenApply(Upkeep.Described::new);
   }
 
   /**
-   * Stores a value. Visible values are acknowledged, so a tag that is already held needs no new
-   * record.
+   * Serves a request if the coordinator knows this replica's present identity, and otherwise tells
+   * it that. The second check matters: if this replica has learned meanwhile that another is being
+   * filled, the pages may lack this write, and the coordinator must not count the lost directory.
    */
-  private void store(RegisterMessage.Store update, Replier replier) {
-    if (held(update.key()) instanceof RegisterMessage.Held held
-        && !held.tag().isOlderThan(update.tag())) {
-      replier.reply(new RegisterMessage.Stored());
-      return;
+  private CompletionStage<Message> addressed(RegisterMessage.Addressed addressed)
+      throws IOException, InterruptedException {
+    if (!isKnownTo(addressed)) {
+      return described();
     }
-    store
-        .writeAsync(batch(update))
-        .whenComplete((newer, failure) ->
-            replier.reply(
-                failure == null
-                    ? new RegisterMessage.Stored()
-                    : new RegisterMessage.Refused(failure.toString())));
+    return serve(addressed.request(), addressed.level(), addressed.level())
+        .thenCompose(
+            reply -> LocalCopy.reading(() -> isKnownTo(addressed) ? done(reply) : described()));
   }
 
-  private static Batch batch(RegisterMessage.Store update) {
-    long version = update.tag().version();
-    return update
-        .value()
-        .map(value -> Batch.putIfNewer(update.key(), value, version))
-        .orElseGet(() -> Batch.deleteIfNewer(update.key(), version));
+  private boolean isKnownTo(RegisterMessage.Addressed addressed)
+      throws IOException, InterruptedException {
+    return copy.identity().filter(identity -> identity.stamp() == addressed.stamp()).isPresent();
+  }
+
+  /**
+   * Serves a hint, or a coordinator of 1.4.0 during an upgrade. Neither names a level, so they get
+   * the highest that the store has.
+   */
+  private CompletionStage<Message> unaddressed(Message request)
+      throws IOException, InterruptedException {
+    Optional<Identity> identity = copy.identity();
+    if (identity.isEmpty()) { // otherwise a hint would make an empty store look inherited
+      return copy.identified().thenCompose(_ -> LocalCopy.reading(() -> unaddressed(request)));
+    }
+    return identity.get().isBehind() && !(request instanceof RegisterMessage.Store)
+        ? done(new RegisterMessage.Refused("this replica has not been filled yet"))
+        : serve(request, Level.SYNCED, Level.RECEIVED);
+  }
+
+  /** A value that is read waits for the level too, because the reader counts it as a copy. */
+  private CompletionStage<Message> serve(Message request, Level wanted, Level least)
+      throws IOException, InterruptedException {
+    return switch (request) {
+      case RegisterMessage.QueryTag query ->
+          done(new RegisterMessage.TagHeld(copy.held(query.key()).tag()));
+      case RegisterMessage.Query query -> atLevel(copy.held(query.key()), wanted, least);
+      case RegisterMessage.Store update ->
+          copy.store(update).thenCompose(_ -> atLevel(new RegisterMessage.Stored(), wanted, least));
+      case Upkeep.Scan scan ->
+          done(
+              copy.identity().filter(own -> own.roster().isCurrent(scan.seat())).isPresent()
+                  ? copy.page(scan.from()).within(scan.maxBytes())
+                  : new RegisterMessage.Refused("this replica has not learned of the loss yet"));
+      default -> throw unknown(request);
+    };
+  }
+
+  private CompletionStage<Message> atLevel(Message reply, Level wanted, Level least) {
+    return copy.reach(wanted)
+        .thenApply(reached ->
+            reached.compareTo(least) >= 0
+                ? reply
+                : new RegisterMessage.Refused(
+                    "the quorum has level=%s, but this replica's store reaches only %s"
+                        .formatted(least, reached)));
+  }
+
+  private static CompletionStage<Message> done(Message reply) {
+    return CompletableFuture.completedStage(reply);
+  }
+
+  private static IllegalArgumentException unknown(Message request) {
+    return new IllegalArgumentException("request=" + request.getClass().getSimpleName());
   }
 }

@@ -2,12 +2,10 @@ package org.ackmark.quorum.register;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Timer;
@@ -28,6 +26,10 @@ import org.ackmark.wal.store.Versioned;
  * all replicas, and completes when W replicas have acknowledged it. A read queries R replicas and
  * returns the value with the highest tag. If read repair is enabled, the read also updates stale
  * replicas.
+ *
+ * <p>The first operation also asks the replicas for their identities, which takes one round trip.
+ * In a new set it takes three, each with a sync, and needs a majority of the replicas. A replica
+ * that has lost its directory is filled in the background, and counts again after that.
  *
  * <p>Every operation ends within the timeout. If too few replicas answer, it fails with a {@link
  * QuorumNotReachedException}. A write that fails like this may still take effect, unless the
@@ -96,6 +98,14 @@ public final class RegisterStore implements KeyValue {
   }
 
   /**
+   * Returns the replicas that do not count, each with the reason, as far as this coordinator's
+   * operations have shown. A replica that has counted and is merely down is not among them.
+   */
+  public Map<NodeId, String> problems() {
+    return means.members().problems();
+  }
+
+  /**
    * Reads a key without blocking.
    *
    * @return the value with the highest tag that R replicas hold; the tag is the version. The stage
@@ -108,12 +118,14 @@ public final class RegisterStore implements KeyValue {
       return CompletableFuture.failedStage(closedFailure());
     }
     long deadlineNs = means.deadlineNs();
+    long losses = means.members().losses();
     Round<RegisterMessage.Held> round =
         new Round<>(means, Phase.QUERY, RegisterMessage.Held.class, means.options().quorum().r());
-    return plain(
+    return Stages.plain(
         round
             .ask(new RegisterMessage.Query(key), means.options().replicas(), hedge, deadlineNs)
-            .thenCompose(answers -> repaired(new Reading(key, answers), round, deadlineNs)));
+            .thenCompose(
+                answers -> repaired(new Reading(key, answers, losses), round, deadlineNs)));
   }
 
   private CompletionStage<Versioned> repaired(
@@ -128,7 +140,7 @@ public final class RegisterStore implements KeyValue {
    */
   @Override
   public Versioned read(Bytes key) throws IOException, InterruptedException {
-    return await(readAsync(key));
+    return Stages.await(readAsync(key));
   }
 
   /**
@@ -144,7 +156,7 @@ public final class RegisterStore implements KeyValue {
       return CompletableFuture.failedStage(closedFailure());
     }
     long deadlineNs = means.deadlineNs();
-    return plain(
+    return Stages.plain(
         tagging
             .next(change.key(), deadlineNs)
             .thenCompose(
@@ -163,7 +175,7 @@ public final class RegisterStore implements KeyValue {
   /** {@inheritDoc} Blocks until W replicas have acknowledged the write. */
   @Override
   public boolean write(Batch batch) throws IOException, InterruptedException {
-    return await(writeAsync(batch));
+    return Stages.await(writeAsync(batch));
   }
 
   /** Not supported: a quorum can be asked only for a single register. */
@@ -190,6 +202,9 @@ public final class RegisterStore implements KeyValue {
       throw new IllegalArgumentException(
           "keyBytes=" + key.sizeBytes() + " is not within 1 to " + MAX_KEY_BYTES);
     }
+    if (key.equals(Identity.KEY)) {
+      throw new IllegalArgumentException("key=" + key + " is reserved for a replica's identity");
+    }
   }
 
   private static Optional<Bytes> value(Change change) {
@@ -203,50 +218,17 @@ public final class RegisterStore implements KeyValue {
     return Optional.of(put.value());
   }
 
-  /**
-   * Returns a stage with the same result, whose failure is the original exception without the
-   * wrapper that each step adds.
-   */
-  private static <T> CompletionStage<T> plain(CompletionStage<T> stage) {
-    CompletableFuture<T> plain = new CompletableFuture<>();
-    stage.whenComplete((value, failure) -> {
-      if (failure == null) {
-        plain.complete(value);
-      } else {
-        plain.completeExceptionally(unwrapped(failure));
-      }
-    });
-    return plain;
-  }
-
-  private static Throwable unwrapped(Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null
-        ? failure.getCause()
-        : failure;
-  }
-
-  private static <T> T await(CompletionStage<T> stage) throws IOException, InterruptedException {
-    CountDownLatch done = new CountDownLatch(1);
-    stage.whenComplete((_, _) -> done.countDown());
-    done.await(); // in a future, a worker of a ForkJoinPool would run other tasks meanwhile
-    try {
-      return stage.toCompletableFuture().get();
-    } catch (ExecutionException e) {
-      switch (e.getCause()) {
-        case IOException failure -> throw failure;
-        case RuntimeException failure -> throw failure;
-        case Throwable failure -> throw new IOException(failure);
-      }
-    }
-  }
-
   private static IOException closedFailure() {
     return new IOException("the store is closed");
   }
 
-  /** Refuses later calls. Operations that have begun end as usual. */
+  /**
+   * Refuses later calls, and leaves the filling of replicas to other coordinators. Operations that
+   * have begun end as usual.
+   */
   @Override
   public void close() {
     closed = true;
+    means.members().close();
   }
 }

@@ -46,7 +46,7 @@ final class Repair {
       return CompletableFuture.completedStage(null);
     }
     return new Round<>(means, Phase.WRITE_BACK, RegisterMessage.Stored.class, needed)
-        .knowing(holders, HOLDS)
+        .knowing(holders, HOLDS, reading.losses())
         .ask(reading.store(), targets(reading), hedge, deadlineNs)
         .thenApply(answers -> null);
   }
@@ -65,7 +65,7 @@ final class Repair {
   /** Sends the newer value to a replica whose answer is stale. Also called for late answers. */
   void repairUnawaited(Reading reading, NodeId replica, RegisterMessage.Held held) {
     if (kind != ReadRepair.NONE && reading.isStale(held)) {
-      means.network().send(means.self(), replica, reading.store(), (from, reply) -> {});
+      means.members().send(replica, reading.store(), (_, _) -> {});
     }
   }
 }

@@ -1,5 +1,6 @@
 package org.ackmark.quorum.register;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.MessageTooLargeException;
 import org.ackmark.quorum.net.NodeId;
@@ -16,11 +18,12 @@ import org.ackmark.quorum.net.Timer;
 
 /**
  * Sends one request to several replicas and completes when a quorum has answered. Each replica
- * counts once, however often it answers. Never blocks; answers may arrive on any thread.
+ * counts once, however often it answers, and not if its directory is lost meanwhile. Never blocks;
+ * answers may arrive on any thread.
  *
  * @param <A> the type of reply that counts towards the quorum
  */
-final class Round<A extends RegisterMessage> {
+final class Round<A extends Message> {
   private final CoordinatorContext means;
   private final Phase phase;
   private final Class<A> answerType;
@@ -29,13 +32,14 @@ final class Round<A extends RegisterMessage> {
 
   // guarded by this
   private final Map<NodeId, A> answers = new LinkedHashMap<>();
+  private final Map<NodeId, Long> lossesAtAnswer = new LinkedHashMap<>(); // see Members
   private final Set<NodeId> refusals = new LinkedHashSet<>();
   private String lastRefusal;
   private boolean substituted;
   private List<NodeId> reserve = List.of();
   private BiConsumer<NodeId, A> late = (replica, answer) -> {};
 
-  private RegisterMessage request;
+  private Message request;
   private HedgeDelay hedge;
   private int replicas; // those asked, to be asked, or known to have answered
 
@@ -47,9 +51,16 @@ final class Round<A extends RegisterMessage> {
     this.needed = needed;
   }
 
-  /** Counts replicas that need not be asked. Must be called before {@link #ask}. */
-  Round<A> knowing(Collection<NodeId> known, A answer) {
-    known.forEach(replica -> answers.put(replica, answer));
+  /**
+   * Counts replicas that need not be asked. Must be called before {@link #ask}.
+   *
+   * @param losses the value of {@link Members#losses} before they answered
+   */
+  Round<A> knowing(Collection<NodeId> known, A answer, long losses) {
+    for (NodeId replica : known) {
+      answers.put(replica, answer);
+      lossesAtAnswer.put(replica, losses);
+    }
     return this;
   }
 
@@ -65,12 +76,12 @@ final class Round<A extends RegisterMessage> {
    * @return the first {@code needed} answers
    */
   CompletionStage<Map<NodeId, A>> ask(
-      RegisterMessage message, List<NodeId> targets, HedgeDelay delay, long deadlineNs) {
+      Message message, List<NodeId> targets, HedgeDelay delay, long deadlineNs) {
     request = message;
     hedge = delay;
     replicas = answers.size() + targets.size();
     long nowNs = means.timer().nowNs();
-    Runnable expire = () -> fail("timed out after " + means.options().timeout());
+    Runnable expire = () -> fail("timed out after " + means.options().timeout() + absences());
     cancelAtTheEnd(means.timer().schedule(Math.max(0, deadlineNs - nowNs), expire));
     retryLater(targets);
     int atFirst = firstAsked(targets.size(), delay.delayNs());
@@ -137,17 +148,19 @@ final class Round<A extends RegisterMessage> {
     long sentNs = means.timer().nowNs();
     try {
       means
-          .network()
-          .send(means.self(), replica, request, (from, reply) -> replied(replica, reply, sentNs));
+          .members()
+          .send(replica, request, (reply, losses) -> replied(replica, reply, losses, sentNs));
     } catch (MessageTooLargeException e) {
       outcome.completeExceptionally(e); // too large for every replica
     }
   }
 
-  private void replied(NodeId replica, Message reply, long sentNs) {
+  private void replied(NodeId replica, Message reply, long losses, long sentNs) {
     if (answerType.isInstance(reply)) {
       hedge.observed(means.timer().nowNs() - sentNs);
-      answered(replica, answerType.cast(reply));
+      answered(replica, answerType.cast(reply), losses);
+    } else if (reply instanceof Members.TooLarge(MessageTooLargeException failure)) {
+      outcome.completeExceptionally(failure);
     } else if (reply instanceof RegisterMessage.Refused refused) {
       refused(replica, refused.reason());
     } else {
@@ -156,25 +169,44 @@ final class Round<A extends RegisterMessage> {
     }
   }
 
-  /** Counts an answer of that replica, unless one was counted before. */
-  void answered(NodeId replica, A answer) {
+  /**
+   * Counts an answer of that replica, unless one was counted before.
+   *
+   * @param losses the value of {@link Members#losses} before the replica was asked
+   */
+  void answered(NodeId replica, A answer, long losses) {
     Map<NodeId, A> enough = null;
     BiConsumer<NodeId, A> latecomer = null;
+    List<NodeId> lost = List.of();
     synchronized (this) {
       if (answers.putIfAbsent(replica, answer) != null) {
         return;
       }
+      lossesAtAnswer.put(replica, losses);
       if (answers.size() == needed) {
-        enough = new LinkedHashMap<>(answers);
+        lost = dropLost();
+        enough = lost.isEmpty() ? new LinkedHashMap<>(answers) : null;
       } else if (answers.size() > needed) {
         latecomer = late;
       }
     }
+    lost.forEach(this::send);
     if (enough != null) {
       outcome.complete(enough);
     } else if (latecomer != null) {
       latecomer.accept(replica, answer);
     }
+  }
+
+  /** Forgets the answers of directories that were lost since, and returns their replicas. */
+  private List<NodeId> dropLost() {
+    List<NodeId> lost = new ArrayList<>();
+    lossesAtAnswer.forEach((replica, losses) -> {
+      if (means.members().isLostSince(replica, losses) && answers.remove(replica) != null) {
+        lost.add(replica);
+      }
+    });
+    return lost;
   }
 
   private void refused(NodeId replica, String reason) {
@@ -189,6 +221,12 @@ final class Round<A extends RegisterMessage> {
     } else {
       askReserve(); // this replica will not answer, so the others are asked now
     }
+  }
+
+  private String absences() {
+    return means.members().problems().entrySet().stream()
+        .map(problem -> "; %s does not count: %s".formatted(problem.getKey(), problem.getValue()))
+        .collect(Collectors.joining());
   }
 
   private void fail(String why) {

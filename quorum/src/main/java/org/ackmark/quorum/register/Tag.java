@@ -11,10 +11,16 @@ package org.ackmark.quorum.register;
  *   LWW   | wall clock in microseconds (51 bits)              | writer number (12 bits) |
  * </pre>
  *
+ * <p>Half of the ABD range would last only days for a key that is written without pause. So from
+ * the sequence number 2<sup>34</sup> on, the count also takes the upper 12 bits of the incarnation.
+ * That is enough for 100,000 writes a second to one key for 22 years.
+ *
  * <p>Two writers never create the same tag, because their writer numbers differ. While a writer
  * runs, a counter prevents it from creating the same tag twice. With ABD, the writer's restart
- * count ({@link Incarnation}) also keeps tags unique across restarts. LWW relies on the clock for
- * that purpose, so it can repeat a tag if the clock is set back during a restart.
+ * count ({@link Incarnation}) also keeps tags unique across restarts. The count starts again after
+ * 65,535 restarts, or after 16 in the upper half, so a tag can repeat only if a failed write has
+ * stayed its key's newest for that many restarts of its writer. LWW relies on the clock for that
+ * purpose, so it can repeat a tag if the clock is set back during a restart.
  *
  * @param version the packed form; 0 for {@link #NONE}
  */
@@ -36,6 +42,7 @@ public record Tag(long version) implements Comparable<Tag> {
 
   private static final int WRITER_BITS = 12;
   private static final int INCARNATION_BITS = 16;
+  private static final int DENSE_INCARNATION_BITS = 4;
 
   /** Checks the sign. */
   public Tag {
@@ -50,6 +57,19 @@ public record Tag(long version) implements Comparable<Tag> {
     require(incarnation >= 0 && incarnation <= MAX_INCARNATION, "incarnation", incarnation);
     requireWriter(writer);
     return new Tag((sequence << INCARNATION_BITS | incarnation) << WRITER_BITS | writer);
+  }
+
+  /** Returns the writer's ABD tag with the next count. */
+  Tag next(int incarnation, int writer) {
+    int lowBits = WRITER_BITS + (isDense() ? DENSE_INCARNATION_BITS : INCARNATION_BITS);
+    long count = (version >>> lowBits) + 1;
+    require(count <= Long.MAX_VALUE >>> lowBits, "count", count);
+    return new Tag(count << lowBits | abd(1, incarnation, writer).version & (1L << lowBits) - 1);
+  }
+
+  /** Whether an ABD tag lies in the upper half of the range. */
+  boolean isDense() {
+    return sequence() > MAX_SEQUENCE / 2;
   }
 
   /** Returns a tag of the LWW protocol. */
@@ -74,7 +94,7 @@ public record Tag(long version) implements Comparable<Tag> {
     return (int) version & MAX_WRITER;
   }
 
-  /** The writer's incarnation; only for ABD tags. */
+  /** The writer's incarnation; only for ABD tags in the lower half of the range. */
   public int incarnation() {
     return (int) (version >>> WRITER_BITS) & MAX_INCARNATION;
   }

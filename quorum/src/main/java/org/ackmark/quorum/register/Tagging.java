@@ -36,6 +36,6 @@ interface Tagging {
             .thenApply(answers ->
                 Collections.max(
                     answers.values().stream().map(RegisterMessage.TagHeld::tag).toList()))
-            .thenApply(guard::above);
+            .thenApply(highest -> guard.above(key, highest));
   }
 }

@@ -13,6 +13,22 @@
  *   HintStore        keeps missed writes on a fallback node and delivers them later
  * </pre>
  *
+ * <p>A replica's directory has an identity, as in the replicated log: a random ID, its node, the
+ * members, and a roster that says which directory each member has. There is no leader and replicas
+ * do not talk to each other, so the coordinators keep the rosters up to date.
+ *
+ * <pre>
+ *   Members          sends requests only to replicas that count
+ *     Standings      decides which replicas count, and what the others need
+ *     Survey         asks for identities, gives a directory its seat, and spreads the roster
+ *     Refill         copies the registers into a directory that replaces a lost one
+ *   LocalCopy        keeps a replica's Identity beside its registers
+ * </pre>
+ *
+ * <p>A directory counts after three steps: it gets a seat, a majority stores that seat, and it is
+ * filled. A node's first directory has nothing to be filled with. A later one is filled only by
+ * replicas that have stored its seat, so every later quorum learns that the old one is out of date.
+ *
  * <table>
  *   <caption>Read guarantees, provided that replicas lose no acknowledged writes</caption>
  *   <tr><th></th><th>ABD</th><th>LWW, write-back</th><th>LWW, no repair</th></tr>

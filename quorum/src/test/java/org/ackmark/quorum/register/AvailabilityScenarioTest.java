@@ -164,7 +164,7 @@ class AvailabilityScenarioTest {
         .cluster
         .network()
         .hook(envelope -> {
-          if (envelope.message() instanceof RegisterMessage.Store) {
+          if (Cities.isStore(envelope.message())) {
             stores.add(envelope);
           }
           return Fate.TRAVELS;

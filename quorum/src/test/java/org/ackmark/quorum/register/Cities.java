@@ -6,8 +6,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.Service;
 import org.ackmark.quorum.sim.Boot;
@@ -19,6 +22,8 @@ import org.ackmark.quorum.sim.SimNode;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.sim.CrashClass;
+import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.KeyValue;
 import org.ackmark.wal.store.LogStore;
@@ -39,6 +44,7 @@ final class Cities implements AutoCloseable {
   static final List<NodeId> THREE = List.of(ATHENS, BYZANTIUM, CYRENE);
   static final List<NodeId> FIVE = List.of(ATHENS, BYZANTIUM, CYRENE, DELPHI, SPARTA);
 
+  static final String DATA = "data";
   static final Duration HOP = Duration.ofMillis(1);
   private static final long REPLAY_EVERY_NS = 20_000_000;
 
@@ -76,7 +82,7 @@ final class Cities implements AutoCloseable {
     cluster.add(
         id,
         host -> {
-          LogStore data = open(host, "data", variant, level);
+          LogStore data = open(host, DATA, variant, level);
           copies.put(id, data);
           return new Boot.Running(serving.over(data), data::close);
         });
@@ -85,10 +91,14 @@ final class Cities implements AutoCloseable {
 
   /** A node that is no replica and keeps hints for those of {@code replicas}. */
   Cities withFallback(NodeId id, List<NodeId> replicas) {
+    return withFallback(id, replicas, Variant.SYNC, Level.SYNCED);
+  }
+
+  Cities withFallback(NodeId id, List<NodeId> replicas, Variant variant, Level level) {
     cluster.add(
         id,
         host -> {
-          LogStore store = open(host, "hints", Variant.SYNC, Level.SYNCED);
+          LogStore store = open(host, "hints", variant, level);
           HintStore kept =
               new HintStore(id, replicas, store, host.network(), host.timer(), REPLAY_EVERY_NS);
           hints.put(id, kept);
@@ -99,11 +109,19 @@ final class Cities implements AutoCloseable {
 
   static LogStore open(SimHost host, String disk, Variant variant, Level level) throws IOException {
     return LogStore.open(
-        host.disk(disk), host.logs(WalOptions.of(variant)), StoreOptions.DEFAULTS.withLevel(level));
+        host.disk(disk), host.logs(WalOptions.of(variant)), StoreOptions.MANUAL.withLevel(level));
   }
 
-  /** A coordinator that counts its starts durably. */
+  /** A coordinator that counts its starts durably, and has met the replicas that it can reach. */
   RegisterStore client(NodeId id, RegisterOptions options) {
+    RegisterStore store = newcomer(id, options);
+    await(store.readAsync(Bytes.utf8("meeting")).handle((_, _) -> true));
+    settle();
+    return store;
+  }
+
+  /** A coordinator that has sent nothing yet. */
+  RegisterStore newcomer(NodeId id, RegisterOptions options) {
     return client(
         id,
         host -> {
@@ -179,6 +197,27 @@ final class Cities implements AutoCloseable {
     }
   }
 
+  /** The store of a replica that is up. */
+  LogStore store(NodeId replica) {
+    return copies.get(replica);
+  }
+
+  Optional<Identity> identity(NodeId replica) {
+    return LocalCopy.reading(
+            () -> CompletableFuture.completedStage(new LocalCopy(store(replica)).identity()))
+        .toCompletableFuture()
+        .join();
+  }
+
+  /** Restarts a replica on another directory, and returns the one that it had. */
+  SimDisk exchange(NodeId replica, SimDisk other) {
+    node(replica).crash(CrashClass.PROCESS);
+    SimDisk had = node(replica).disk(DATA);
+    node(replica).mount(DATA, other);
+    node(replica).start();
+    return had;
+  }
+
   /** How often a replica's log has synced records since the replica was started. */
   long syncs(NodeId replica) {
     return copies.get(replica).counters().syncs();
@@ -207,9 +246,14 @@ final class Cities implements AutoCloseable {
     cluster
         .network()
         .hook(envelope ->
-            envelope.message() instanceof RegisterMessage.Store && targets.contains(envelope.to())
+            isStore(envelope.message()) && targets.contains(envelope.to())
                 ? fate
                 : MessageHook.Fate.TRAVELS);
+  }
+
+  static boolean isStore(Message message) {
+    return message instanceof RegisterMessage.Store
+        || message instanceof RegisterMessage.Addressed(_, _, RegisterMessage.Store _);
   }
 
   /** Lets all messages travel from now on. */

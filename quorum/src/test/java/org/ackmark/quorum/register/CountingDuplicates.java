@@ -21,8 +21,12 @@ final class CountingDuplicates implements Network {
 
   @Override
   public void send(NodeId from, NodeId to, Message request, ReplyListener listener) {
+    if (!(request instanceof RegisterMessage.Addressed addressed)) {
+      network.send(from, to, request, listener);
+      return;
+    }
     Map<NodeId, ReplyListener> waiting =
-        asked.computeIfAbsent(request, key -> new LinkedHashMap<>());
+        asked.computeIfAbsent(addressed.request(), key -> new LinkedHashMap<>());
     waiting.put(to, listener);
     network.send(
         from,
@@ -32,7 +36,7 @@ final class CountingDuplicates implements Network {
           ReplyListener first = waiting.remove(replica);
           if (first != null) {
             first.replied(replica, reply);
-          } else if (!waiting.isEmpty()) {
+          } else if (!waiting.isEmpty() && reply instanceof RegisterMessage) {
             NodeId other = waiting.keySet().iterator().next();
             waiting.remove(other).replied(other, reply);
           }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.Timer;
+import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.SimDisk;
@@ -23,6 +24,7 @@ import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * What a store of hints does by itself, with a timer and a network that do nothing by themselves.
@@ -36,7 +38,7 @@ class HintStoreTest {
 
   HintStoreTest() throws Exception {
     WalOptions options = WalOptions.of(Variant.SYNC).withSegmentBytes(32 << 10);
-    store = LogStore.open(new SimDisk("hints"), LogOpener.of(options), StoreOptions.DEFAULTS);
+    store = LogStore.open(new SimDisk("hints"), LogOpener.of(options), StoreOptions.MANUAL);
     hints = open();
   }
 
@@ -87,7 +89,7 @@ class HintStoreTest {
   @Test
   void shouldHandOverInTheOrderOfTheTagsAndAgainUntilItIsStored() throws Exception {
     for (int number : new int[] {2, 1, 3, 1}) {
-      assertEquals(new RegisterMessage.HintStored(ATHENS), keep(number));
+      assertEquals(new RegisterMessage.HintStored(ATHENS, Level.SYNCED), keep(number));
     }
     assertEquals(3, hints.size(), "the same one twice is one");
     assertEquals(1, scheduled.size());
@@ -101,6 +103,24 @@ class HintStoreTest {
     scheduled.removeFirst().run();
     assertEquals(List.of(store(1), store(3)), sent.subList(3, sent.size()));
     assertEquals(2, open().size(), "so many are left in the store");
+  }
+
+  @Test
+  @Timeout(60)
+  void shouldNotWaitForTheNextPeriodWhileTheReplicaTakesHints() throws Exception {
+    for (int number = 1; number <= 200; number++) {
+      keep(number);
+    }
+    scheduled.removeFirst().run();
+    assertEquals(64, sent.size(), "a silent replica gets no more");
+    for (int answered = 0; answered < 200; answered++) {
+      while (asking.size() <= answered) {
+        Thread.sleep(1);
+      }
+      asking.get(answered).replied(ATHENS, new RegisterMessage.Stored());
+    }
+    assertEquals(200, sent.stream().distinct().count());
+    assertEquals(200, sent.size());
   }
 
   @Test

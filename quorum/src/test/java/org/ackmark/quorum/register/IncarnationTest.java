@@ -6,9 +6,11 @@ import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
+import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.LogOpener;
 import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -27,6 +29,16 @@ class IncarnationTest {
         assertEquals(expected, Incarnation.next(store));
         disk = disk.crashLosingAll(CrashClass.POWER);
       }
+    }
+  }
+
+  @Test
+  void shouldNotRunOutOfNumbers() throws Exception {
+    LogOpener opener = LogOpener.of(WalOptions.of(Variant.SYNC).withSegmentBytes(16 << 10));
+    try (LogStore store = LogStore.open(new SimDisk("alice"), opener, StoreOptions.DEFAULTS)) {
+      store.put(Bytes.utf8("incarnation"), Bytes.of((byte) 0, (byte) 0, (byte) 0xff, (byte) 0xfe));
+      assertEquals(Tag.MAX_INCARNATION, Incarnation.next(store));
+      assertEquals(1, Incarnation.next(store));
     }
   }
 }

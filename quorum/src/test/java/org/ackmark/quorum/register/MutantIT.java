@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import org.ackmark.quorum.sim.FaultKind;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +35,8 @@ class MutantIT {
     REPLICA_ADOPTS_OLDER_TAGS,
     REPLICA_COMPARES_BEFORE_IT_WRITES,
     REPLICA_ACKNOWLEDGES_BEFORE_ITS_STORE,
-    REPLICA_ACKNOWLEDGES_WHAT_IS_WRITTEN
+    REPLICA_ACKNOWLEDGES_WHAT_IS_WRITTEN,
+    REPLICA_COUNTS_ON_AN_EMPTY_DIRECTORY
   }
 
   private static Setup setup(Mutant mutant) {
@@ -52,7 +54,8 @@ class MutantIT {
       case TAGS_NOT_ASKED_FOR -> tagging(abd, (means, guard) -> byCounting(guard));
       case TAG_REUSED_BY_CONCURRENT_WRITES -> abd.coordinating(MutantIT::reusing);
       case INCARNATION_NOT_PERSISTED ->
-          abd.coordinating((means, incarnation) -> correct(means, means.self().number(), 1));
+          crashing(abd)
+              .coordinating((means, incarnation) -> correct(means, means.self().number(), 1));
       case WRITERS_SHARE_A_NUMBER -> abd.coordinating((means, incarnation) -> correct(means, 0, 1));
       case DUPLICATE_ANSWERS_COUNT_TWICE -> abd.coordinating(MutantIT::countingTwice);
       case TIMEOUT_RECORDED_AS_FAILURE -> abd.definitely(failure -> true);
@@ -61,8 +64,19 @@ class MutantIT {
       case REPLICA_ACKNOWLEDGES_BEFORE_ITS_STORE ->
           abd.serving(store -> new RegisterReplica(new HastyStore(store)));
       case REPLICA_ACKNOWLEDGES_WHAT_IS_WRITTEN ->
-          abd.acknowledgingAt(Variant.BUFFERED, Level.WRITTEN);
+          abd.acknowledgingAt(Variant.BUFFERED, Level.WRITTEN).serving(TrustingReplica::new);
+      case REPLICA_COUNTS_ON_AN_EMPTY_DIRECTORY ->
+          abd.losing(Losses.Kind.EMPTIED).serving(TrustingReplica::new);
     };
+  }
+
+  /** Mostly crashes and lost messages, which leave a write on few replicas. */
+  private static Setup crashing(Setup setup) {
+    return setup
+        .without(FaultKind.CLOCK_JUMP)
+        .without(FaultKind.DUPLICATION)
+        .without(FaultKind.SLOW_LINK)
+        .without(FaultKind.REORDER);
   }
 
   private static RegisterStore correct(CoordinatorContext means, int writer, int incarnation) {
@@ -101,7 +115,7 @@ class MutantIT {
   }
 
   private static Tagging byCounting(TagGenerator guard) {
-    return (key, deadlineNs) -> CompletableFuture.completedStage(guard.above(Tag.NONE));
+    return (key, deadlineNs) -> CompletableFuture.completedStage(guard.above(key, Tag.NONE));
   }
 
   /** The next tag above what replicas hold, whoever else of this coordinator takes the same. */
@@ -131,6 +145,7 @@ class MutantIT {
             .orElse(0);
     System.out.println(mutant + " caught by seed=" + caughtBy);
     assertTrue(caughtBy > 0, mutant + " survived " + SEEDS + " schedules");
-    assertFalse(Schedule.run(Setup.of(Setup.three()), caughtBy).violates(), "seed=" + caughtBy);
+    Setup correct = Setup.of(Setup.three()).suffering(setup);
+    assertFalse(Schedule.run(correct, caughtBy).violates(), "seed=" + caughtBy);
   }
 }

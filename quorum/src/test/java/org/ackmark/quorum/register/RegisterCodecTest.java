@@ -8,12 +8,14 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.ackmark.quorum.net.BadMessageException;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
+import org.ackmark.wal.Level;
 import org.ackmark.wal.store.Bytes;
 import org.junit.jupiter.api.Test;
 
@@ -24,8 +26,13 @@ class RegisterCodecTest {
   private static final RegisterMessage.Store DELETE =
       new RegisterMessage.Store(KEY, TAG, Optional.empty());
   private static final NodeId ATHENS = new NodeId(0, "athens");
+  private static final Roster.Seat SEAT = new Roster.Seat(1, 2, -3);
+  private static final Roster ROSTER = new Roster(Set.of(0, 1, 2), Set.of(SEAT), true);
+  private static final Identity IDENTITY = new Identity(-3, 4, 1, 2, true, KEY, ROSTER);
+  private static final Upkeep.Enrol ENROL = new Upkeep.Enrol(-3, 1, ROSTER);
+  private static final Upkeep.Page PAGE = new Upkeep.Page(List.of(DELETE), KEY);
 
-  private static List<RegisterMessage> messages() {
+  private static List<Message> messages() {
     return List.of(
         new RegisterMessage.QueryTag(KEY),
         new RegisterMessage.TagHeld(TAG),
@@ -34,7 +41,16 @@ class RegisterCodecTest {
         new RegisterMessage.Store(KEY, TAG, Optional.of(Bytes.utf8("value"))),
         new RegisterMessage.Stored(),
         new RegisterMessage.StoreHint(ATHENS, DELETE),
-        new RegisterMessage.HintStored(ATHENS),
+        new RegisterMessage.HintStored(ATHENS, Level.SYNCED),
+        new RegisterMessage.HintStored(ATHENS, Level.RECEIVED),
+        new RegisterMessage.Addressed(-7, Level.WRITTEN, DELETE),
+        new RegisterMessage.Addressed(7, Level.SYNCED, new Upkeep.Scan(SEAT, KEY, 100)),
+        new Upkeep.Scan(SEAT, KEY, 100),
+        new Upkeep.Described(IDENTITY),
+        new Upkeep.Filled(Identity.first(3, true)),
+        ENROL,
+        PAGE,
+        new Upkeep.Fill(ENROL, 2, Bytes.EMPTY, PAGE),
         new RegisterMessage.Refused("no hints"));
   }
 
@@ -57,9 +73,10 @@ class RegisterCodecTest {
   @Test
   void shouldReadBackWhatItWrote() throws BadMessageException {
     assertEquals(
-        RegisterMessage.class.getPermittedSubclasses().length,
+        RegisterMessage.class.getPermittedSubclasses().length
+            + Upkeep.class.getPermittedSubclasses().length,
         messages().stream().map(Object::getClass).distinct().count());
-    for (RegisterMessage message : messages()) {
+    for (Message message : messages()) {
       assertTrue(CODEC.covers(message));
       assertEquals(message, read(bytes(message)));
     }
@@ -67,7 +84,7 @@ class RegisterCodecTest {
 
   @Test
   void shouldRefuseAMessageThatIsCutAnywhereOrGoesOn() {
-    for (RegisterMessage message : messages()) {
+    for (Message message : messages()) {
       byte[] whole = bytes(message);
       for (int length = 0; length < whole.length; length++) {
         byte[] cut = Arrays.copyOf(whole, length);

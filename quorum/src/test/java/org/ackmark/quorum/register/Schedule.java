@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -13,6 +14,8 @@ import org.ackmark.quorum.check.Operation;
 import org.ackmark.quorum.check.Outcome;
 import org.ackmark.quorum.check.RegisterChecker;
 import org.ackmark.quorum.check.Verdict;
+import org.ackmark.quorum.net.Message;
+import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.sim.DiskSpeed;
 import org.ackmark.quorum.sim.FaultCounts;
@@ -23,6 +26,7 @@ import org.ackmark.quorum.sim.LinkQuality;
 import org.ackmark.quorum.sim.SimCluster;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.store.Bytes;
 
 /**
  * Three clients, each with two operations in flight at a time, on one to three keys, while things
@@ -47,6 +51,7 @@ final class Schedule {
   private final Cities cities;
   private final HistoryRecorder recorder;
   private final FaultPlan plan;
+  private final Losses losses;
   private final int keys;
   private int begun;
   private long written;
@@ -61,6 +66,7 @@ final class Schedule {
     this.recorder = HistoryRecorder.ordered(cluster.loop()::nowNs);
     this.plan = new FaultPlan(cluster, some(setup.faults()), pace(), random.nextLong());
     this.keys = 1 + random.nextInt(MAX_KEYS);
+    this.losses = new Losses(cities, options, setup.losses(), seed);
   }
 
   /** About half of them, at least one. */
@@ -76,8 +82,17 @@ final class Schedule {
     return FaultPace.of(every, Duration.ofMillis(30));
   }
 
-  /** What a run gave. */
-  record Result(long seed, History history, FaultCounts faults) {
+  /**
+   * What a run gave.
+   *
+   * @param problems why replicas do not count in the end
+   */
+  record Result(
+      long seed,
+      History history,
+      FaultCounts faults,
+      Set<Losses.Kind> losses,
+      Map<NodeId, String> problems) {
     Verdict verdict() {
       return new RegisterChecker().check(history);
     }
@@ -122,7 +137,12 @@ final class Schedule {
     try (schedule.cluster) {
       schedule.build();
       schedule.play();
-      return new Result(seed, schedule.recorder.history(), schedule.cluster.faults());
+      return new Result(
+          seed,
+          schedule.recorder.history(),
+          schedule.cluster.faults(),
+          schedule.losses.fired(),
+          schedule.problems());
     }
   }
 
@@ -145,9 +165,32 @@ final class Schedule {
           var own = Cities.open(host, "own", Variant.SYNC, Level.SYNCED);
           int incarnation = Incarnation.next(own);
           CoordinatorContext means =
-              new CoordinatorContext(id, options, host.network(), host.timer());
+              new CoordinatorContext(id, options, new SmallPages(host.network()), host.timer());
           return new Cities.Started(setup.coordinating().with(means, incarnation), own::close);
         });
+  }
+
+  /** Makes a fill take one page for each register. */
+  private record SmallPages(Network network) implements Network {
+    @Override
+    public void send(NodeId from, NodeId to, Message request, ReplyListener listener) {
+      network.send(from, to, request, listener);
+    }
+
+    @Override
+    public int mostPayloadBytes() {
+      return 1;
+    }
+  }
+
+  /** Asks a new coordinator, which has to meet every replica. */
+  private Map<NodeId, String> problems() {
+    RegisterStore last = cities.newcomer(new NodeId(13, "dave"), options);
+    for (int i = 0; i < 3; i++) {
+      last.readAsync(Bytes.utf8("other"));
+      cluster.runFor(Setup.TIMEOUT.multipliedBy(2));
+    }
+    return last.problems();
   }
 
   private void play() {
@@ -156,9 +199,11 @@ final class Schedule {
       lanes.add(new Lane(i, CLIENTS.get(i / LANES)));
     }
     plan.start();
+    losses.start();
     lanes.forEach(lane -> later(lane::next));
     runUntil(() -> begun >= OPERATIONS);
     cluster.runFor(Setup.TIMEOUT.multipliedBy(2));
+    losses.stop();
     plan.stop();
     lanes.forEach(Lane::readAll);
     cluster.runFor(Setup.TIMEOUT.multipliedBy(2 * MAX_KEYS));

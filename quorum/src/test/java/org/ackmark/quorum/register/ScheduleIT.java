@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.check.History;
 import org.ackmark.quorum.check.Operation;
 import org.ackmark.quorum.check.Outcome;
@@ -18,6 +19,8 @@ import org.ackmark.quorum.sim.FaultKind;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Registers under seeded faults. {@code -Dquorum.schedules=10000} runs more schedules, {@code
@@ -97,6 +100,33 @@ class ScheduleIT {
     }
   }
 
+  /** With W = 1 a lost directory can't be filled, so only then may a replica stay out. */
+  @ParameterizedTest
+  @EnumSource(Level.class)
+  void shouldNeitherBreakLinearizabilityNorStayShortOfAReplicaAfterLosses(Level level) {
+    int schedules = Math.ceilDiv(SCHEDULES, 2);
+    Setup setup = Setup.losing(level);
+    Map<Losses.Kind, Integer> schedulesWith = new EnumMap<>(Losses.Kind.class);
+    long succeeded = 0;
+    for (long seed : seeds(schedules).toArray()) {
+      Schedule.Result result = Schedule.run(setup, seed);
+      assertFalse(result.violates(), () -> "seed=" + seed + " " + result.verdict());
+      if (setup.options().apply(seed).quorum().w() > 1) {
+        assertEquals(Map.of(), result.problems(), "seed=" + seed);
+      }
+      result.losses().forEach(kind -> schedulesWith.merge(kind, 1, Integer::sum));
+      succeeded += result.count(Outcome.OK);
+    }
+    String did = "schedules=%s with=%s succeeded=%s".formatted(schedules, schedulesWith, succeeded);
+    System.out.println("ABD at " + level + ": " + did);
+    if (schedules > 1) {
+      for (Losses.Kind kind : Losses.Kind.values()) {
+        assertTrue(schedulesWith.getOrDefault(kind, 0) * 4 >= schedules, did);
+      }
+      assertTrue(succeeded * 3 >= (long) schedules * Schedule.OPERATIONS, did);
+    }
+  }
+
   private static void assertDidWork(Tally tally) {
     assertTrue(tally.minOperations >= Schedule.OPERATIONS, tally::toString);
     assertTrue(tally.minOverlappingPercent >= 30, tally::toString);
@@ -129,7 +159,10 @@ class ScheduleIT {
   /** X1: replicas that acknowledge what they have not synced forget it when power is lost. */
   @Test
   void shouldBreakLinearizabilityWhenReplicasForgetWhatTheyAcknowledged() {
-    Setup forgetful = Setup.of(Setup.three()).acknowledgingAt(Variant.BUFFERED, Level.WRITTEN);
+    RegisterOptions written =
+        RegisterOptions.abd(Cities.THREE, new Quorum(3, 2, 2, Level.WRITTEN))
+            .withTimeout(Setup.TIMEOUT);
+    Setup forgetful = Setup.of(written).acknowledgingAt(Variant.BUFFERED, Level.WRITTEN);
     assertViolated("amnesia", forgetful);
     assertEquals(0, violations(forgetful.without(FaultKind.POWER_CRASH)));
   }

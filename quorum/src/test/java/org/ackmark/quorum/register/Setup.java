@@ -17,11 +17,12 @@ import org.ackmark.wal.Variant;
  *
  * @param options of the coordinators, which may depend on the seed
  * @param variant of the replicas' logs
- * @param level at which replicas really acknowledge
+ * @param level at which the replicas' stores acknowledge
  * @param serving makes the replicas
  * @param coordinating makes the coordinators
  * @param definite which failures of a write are recorded as such
  * @param faults what may go wrong
+ * @param losses what a few replicas suffer besides
  */
 record Setup(
     LongFunction<RegisterOptions> options,
@@ -30,7 +31,8 @@ record Setup(
     Cities.Serving serving,
     Coordinating coordinating,
     Predicate<Throwable> definite,
-    Set<FaultKind> faults) {
+    Set<FaultKind> faults,
+    Set<Losses.Kind> losses) {
   static final NodeId THEBES = new NodeId(6, "thebes");
   static final Duration TIMEOUT = Duration.ofMillis(40);
 
@@ -51,7 +53,38 @@ record Setup(
 
   /** Multi-writer ABD as it is offered, by quorums that meet, with every kind of fault. */
   static Setup abd() {
-    return of(Setup::anyAbd);
+    return of(seed -> anyAbd(seed, QUORUMS, Level.SYNCED));
+  }
+
+  /** Every other one meets although one replica forgets what it has acknowledged. */
+  private static final List<int[]> UNSYNCED_QUORUMS =
+      List.of(
+          new int[] {3, 3, 2},
+          new int[] {3, 2, 2},
+          new int[] {3, 2, 3},
+          new int[] {3, 2, 2},
+          new int[] {5, 3, 4},
+          new int[] {5, 3, 3});
+
+  /**
+   * ABD at this level, on stores that would neither write nor sync before they acknowledge. Every
+   * node has the crashes that the level survives, and a few lose their power and their directories.
+   */
+  static Setup losing(Level level) {
+    Setup setup =
+        of(seed -> anyAbd(seed, level == Level.SYNCED ? QUORUMS : UNSYNCED_QUORUMS, level))
+            .acknowledgingAt(Variant.BUFFERED, Level.RECEIVED)
+            .losing(Losses.Kind.values());
+    return switch (level) {
+      case SYNCED -> setup;
+      case WRITTEN -> setup.without(FaultKind.POWER_CRASH);
+      case RECEIVED -> setup.without(FaultKind.POWER_CRASH).without(FaultKind.PROCESS_CRASH);
+    };
+  }
+
+  Setup losing(Losses.Kind... kinds) {
+    return new Setup(
+        options, variant, level, serving, coordinating, definite, faults, Set.of(kinds));
   }
 
   /** With these options. */
@@ -67,7 +100,8 @@ record Setup(
         RegisterReplica::new,
         Setup::correct,
         RecordedClient.NEVER_SENT,
-        EnumSet.allOf(FaultKind.class));
+        EnumSet.allOf(FaultKind.class),
+        Set.of());
   }
 
   private static RegisterStore correct(CoordinatorContext means, int incarnation) {
@@ -86,9 +120,9 @@ record Setup(
         .withTimeout(TIMEOUT);
   }
 
-  private static RegisterOptions anyAbd(long seed) {
-    int[] numbers = QUORUMS.get(Math.floorMod(seed, QUORUMS.size()));
-    Quorum quorum = new Quorum(numbers[0], numbers[1], numbers[2], Level.SYNCED);
+  private static RegisterOptions anyAbd(long seed, List<int[]> quorums, Level level) {
+    int[] numbers = quorums.get(Math.floorMod(seed, quorums.size()));
+    Quorum quorum = new Quorum(numbers[0], numbers[1], numbers[2], level);
     RegisterOptions options =
         RegisterOptions.abd(Cities.FIVE.subList(0, quorum.n()), quorum).withTimeout(TIMEOUT);
     if (seed % 2 == 0) {
@@ -100,24 +134,31 @@ record Setup(
   }
 
   Setup acknowledgingAt(Variant otherVariant, Level otherLevel) {
-    return new Setup(options, otherVariant, otherLevel, serving, coordinating, definite, faults);
+    return new Setup(
+        options, otherVariant, otherLevel, serving, coordinating, definite, faults, losses);
   }
 
   Setup serving(Cities.Serving other) {
-    return new Setup(options, variant, level, other, coordinating, definite, faults);
+    return new Setup(options, variant, level, other, coordinating, definite, faults, losses);
   }
 
   Setup coordinating(Coordinating other) {
-    return new Setup(options, variant, level, serving, other, definite, faults);
+    return new Setup(options, variant, level, serving, other, definite, faults, losses);
   }
 
   Setup definitely(Predicate<Throwable> other) {
-    return new Setup(options, variant, level, serving, coordinating, other, faults);
+    return new Setup(options, variant, level, serving, coordinating, other, faults, losses);
+  }
+
+  /** With the faults and losses of the other. */
+  Setup suffering(Setup other) {
+    return new Setup(
+        options, variant, level, serving, coordinating, definite, other.faults, other.losses);
   }
 
   Setup without(FaultKind kind) {
     Set<FaultKind> others = EnumSet.copyOf(faults);
     others.remove(kind);
-    return new Setup(options, variant, level, serving, coordinating, definite, others);
+    return new Setup(options, variant, level, serving, coordinating, definite, others, losses);
   }
 }

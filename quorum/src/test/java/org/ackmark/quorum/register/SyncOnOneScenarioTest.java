@@ -42,11 +42,12 @@ class SyncOnOneScenarioTest {
 
   private static Cost costOfAWrite(Cities cities) {
     RegisterStore store = client(cities, ALICE, 2);
+    long syncsBefore = THREE.stream().mapToLong(cities::syncs).sum();
     long startedNs = cities.cluster.loop().nowNs();
     cities.put(store, "title", "value");
     long latencyNs = cities.cluster.loop().nowNs() - startedNs;
     cities.settle();
-    return new Cost(latencyNs, THREE.stream().mapToLong(cities::syncs).sum());
+    return new Cost(latencyNs, THREE.stream().mapToLong(cities::syncs).sum() - syncsBefore);
   }
 
   /** X4: it saves the wait for a sync, and two syncs of three. */

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.ackmark.wal.store.Bytes;
 import org.junit.jupiter.api.Test;
 
 /** How tags are packed, and that none comes twice. */
@@ -55,8 +57,43 @@ class TagTest {
     TagGenerator timed = new TagGenerator(3, 0);
     Set<Tag> made = new HashSet<>();
     for (int i = 0; i < 100; i++) {
-      assertTrue(made.add(counting.above(Tag.abd(5, 9, 9))));
+      assertTrue(made.add(counting.above(Bytes.utf8("key"), Tag.abd(5, 9, 9))));
       assertTrue(made.add(timed.at(1_000_000 - i))); // a clock that goes back
+    }
+  }
+
+  @Test
+  void shouldNotUseUpTheTagsOfOtherKeys() {
+    TagGenerator tags = new TagGenerator(3, 1);
+    tags.above(Bytes.utf8("old"), Tag.abd(Tag.MAX_SEQUENCE - 1, 1, 3));
+    for (int i = 0; i < 50_000; i++) {
+      assertTrue(tags.above(Bytes.utf8("k" + i), Tag.NONE).sequence() < 100);
+    }
+  }
+
+  @Test
+  void shouldLastForYearsOfWritesToOneKey() {
+    Tag first = Tag.abd(Tag.MAX_SEQUENCE / 2, 1, 3).next(1, 3);
+    Tag second = first.next(1, 3);
+    long writes = (Long.MAX_VALUE - second.version()) / (second.version() - first.version());
+    assertEquals(22, writes / 100_000 / Duration.ofDays(365).toSeconds());
+  }
+
+  @Test
+  void shouldTellWritersAndRestartsApartInBothHalvesOfTheRange() {
+    for (long sequence : new long[] {1, Tag.MAX_SEQUENCE / 2, Tag.MAX_SEQUENCE}) {
+      Tag highest = Tag.abd(sequence, 9, 9);
+      Set<Tag> made = new HashSet<>();
+      for (int incarnation = 100; incarnation < 116; incarnation++) {
+        for (int writer : new int[] {0, 1, Tag.MAX_WRITER}) {
+          TagGenerator tags = new TagGenerator(writer, incarnation);
+          for (int i = 0; i < 3; i++) {
+            Tag next = tags.above(Bytes.utf8("key"), highest);
+            assertTrue(highest.isOlderThan(next) && made.add(next), next.toString());
+            assertEquals(writer, next.writer());
+          }
+        }
+      }
     }
   }
 }

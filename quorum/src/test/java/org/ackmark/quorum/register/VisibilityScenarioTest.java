@@ -133,7 +133,7 @@ class VisibilityScenarioTest {
         .cluster
         .network()
         .hook(envelope ->
-            envelope.message() instanceof RegisterMessage.Store
+            Cities.isStore(envelope.message())
                     && envelope.from().equals(CAROL)
                     && !envelope.to().equals(ATHENS)
                 ? Fate.WAITS
