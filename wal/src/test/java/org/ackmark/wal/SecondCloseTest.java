@@ -1,5 +1,8 @@
 package org.ackmark.wal;
 
+import java.util.concurrent.FutureTask;
+import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -112,5 +115,24 @@ class SecondCloseTest {
     mayClose.complete(null);
     first.join();
     assertEquals(1, durableLsn.get());
+  }
+
+  /** As a listener does that calls {@code System.exit}, which waits for the shutdown hooks. */
+  @Test
+  void shouldNotDeadlockWithAListenerThatClosesAndThenWaitsForAnotherClose() throws Exception {
+    Wal closed = Wal.open(disk, WalOptions.of(Variant.GROUP).withSegmentBytes(32 << 10));
+    FutureTask<Void> listener =
+        new FutureTask<>(() -> {
+          closed.close();
+          FutureTask<Void> hook =
+              new FutureTask<>(() -> {
+                closed.close();
+                return null;
+              });
+          Thread.ofPlatform().daemon().start(hook);
+          return hook.get();
+        });
+    closed.commit(closed.append(ByteBuffer.allocate(8)), (_, _) -> listener.run());
+    listener.get();
   }
 }

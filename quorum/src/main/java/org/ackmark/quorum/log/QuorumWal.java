@@ -1,5 +1,6 @@
 package org.ackmark.quorum.log;
 
+import org.ackmark.wal.WalFailedException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -76,7 +77,7 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
   private final TruncationLock gate;
   private final Closing closing = Closing.of(this::settleAndRelease);
   private volatile boolean released; // closing has ended, whether it succeeded or not
-  private volatile boolean workersAreDue; // the replica is closed, and they are not
+  private volatile Thread closesWorkers; // has released the replica, and the workers come next
 
   private QuorumWal(LogCluster cluster, Replica own, Rules rules) {
     this.cluster = cluster;
@@ -431,6 +432,8 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
    * @throws TooFewReplicasException when W replicas have not synced every record in time; all
    *     resources are still closed. If it is the leader's own disk that does not answer, they are
    *     closed once it does
+   * @throws WalFailedException when the leader has failed or was deposed before that; all resources
+   *     are still closed
    * @throws IllegalStateException on the network thread, while another call is closing the log
    */
   @Override
@@ -464,15 +467,27 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
   private void settle(boolean mayWait) throws IOException {
     long lsn = appendedLsn();
     Level level = own.log().level() == Level.RECEIVED ? Level.RECEIVED : Level.SYNCED;
-    if (lsn == 0 || !leader.isWorking()) {
+    if (lsn == 0) {
       return;
     }
-    if (mayWait) {
+    if (!leader.isWorking()) {
+      requireReached(lsn, level);
+    } else if (mayWait) {
       leader.awaitUninterrupted(lsn, level);
     } else if (lsn > leader.lsnAt(level)) {
       throw new TooFewReplicasException(
           "the log was closed before lsn=" + lsn + " reached " + level,
           "the network thread can't wait for replicas; close the log on another thread");
+    }
+  }
+
+  private void requireReached(long lsn, Level level) throws WalFailedException {
+    long reachedLsn = leader.lsnAt(level);
+    if (lsn > reachedLsn) {
+      throw new WalFailedException(
+          "the replicated log is closed, but the records after lsn=%s may be lost: %s"
+              .formatted(reachedLsn, leader.ended().getMessage()),
+          leader.ended());
     }
   }
 
@@ -498,17 +513,17 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
     try (own) {
       leader.ownDisk.close();
     } finally {
-      workersAreDue = true;
+      closesWorkers = Thread.currentThread();
     }
   }
 
-  /** A later call leaves them alone: the network may be closed, or another log may use them. */
+  /** Any other call leaves them alone: a listener may be waiting for it, the network may be closed, or another log may use them. */
   private void closeWorkers() {
-    if (workersAreDue) {
+    if (closesWorkers == Thread.currentThread()) {
       try {
         cluster.workers().close();
       } finally {
-        workersAreDue = false;
+        closesWorkers = null;
       }
     }
   }

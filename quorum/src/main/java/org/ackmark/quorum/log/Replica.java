@@ -1,5 +1,6 @@
 package org.ackmark.quorum.log;
 
+import org.ackmark.wal.directory.BoundedMark;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -104,6 +105,9 @@ public final class Replica implements Service, Closeable {
           TermedLog.open(preferred, log, stored, installer, workers.background(), rules);
       if (snapshots && log.level() != Level.RECEIVED) { // an in-memory log has taken no lock
         incoming.discard(); // what a crash has left of a copy only takes space
+      }
+      if (log.level() != Level.RECEIVED && (!snapshots || log.appendedLsn() == 0)) {
+        BoundedMark.set(shared, snapshots); // for the day on which a store opens this follower
       }
       return new Replica(shared, copy, installer, workers, rules);
     } catch (IOException | RuntimeException | Error e) {

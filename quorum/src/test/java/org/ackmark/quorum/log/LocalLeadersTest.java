@@ -1,5 +1,7 @@
 package org.ackmark.quorum.log;
 
+import org.ackmark.wal.WalFailedException;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.ackmark.quorum.log.SimLogs.ATHENS;
 import static org.ackmark.quorum.log.SimLogs.BYZANTIUM;
 import static org.ackmark.quorum.log.SimLogs.CYRENE;
@@ -144,7 +146,11 @@ class LocalLeadersTest {
   }
 
   private void restart(NodeId node, QuorumWal deposed, Variant variant) throws IOException {
-    deposed.close(); // with its replica
+    if (deposed.appendedLsn() > deposed.durableLsn()) {
+      assertThrows(WalFailedException.class, deposed::close); // it closes its replica all the same
+    } else {
+      deposed.close();
+    }
     network.leave(node);
     open(node, variant);
   }

@@ -190,6 +190,15 @@ class QuorumCloseTest {
   }
 
   @Test
+  void shouldNotReturnFromTheCloseOfAFailedLeaderThatLeavesARecordUnsynced() throws Exception {
+    Wal log = withUnsyncedRecord(Workers.threads("athens"));
+    leadersDisk.kill();
+    assertThrows(IOException.class, () -> log.commit(log.append(ByteBuffer.allocate(8))));
+
+    assertThrows(WalFailedException.class, log::close);
+  }
+
+  @Test
   void shouldNotLetTheNetworkThreadWaitForACloseThatNeedsIt() throws Exception {
     Wal log = withUnsyncedRecord(Workers.onNetwork("athens", loop));
     Future<Void> first = closeOnThread(log);

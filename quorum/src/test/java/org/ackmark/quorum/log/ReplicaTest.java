@@ -1,5 +1,12 @@
 package org.ackmark.quorum.log;
 
+import java.io.IOException;
+import org.ackmark.wal.store.LogOpener;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.directory.BoundedMark;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.ackmark.quorum.log.ReplicaCrashTest.LEADERS;
 import static org.ackmark.quorum.log.ReplicaCrashTest.THIRD;
 import static org.ackmark.quorum.log.ReplicaCrashTest.ask;
@@ -93,5 +100,17 @@ class ReplicaTest {
       assertEquals(8, replica.log().appendedLsn(), "it keeps what it has");
       install(replica, snapshot);
     }
+  }
+
+  /** A default store cleans only a marked directory, and any follower may be the next leader. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldLetADefaultStoreCleanANewFollowerOnlyIfItTakesSnapshots(boolean snapshots) throws IOException {
+    SimDisk fresh = new SimDisk("fresh");
+    LogOpener small = LogOpener.of(WalOptions.of(Variant.SYNC).withSegmentBytes(32 << 10));
+    try (Workers threads = Workers.threads("fresh")) {
+      Replica.open(fresh, small, snapshots, threads).close();
+    }
+    assertEquals(snapshots, BoundedMark.isIn(fresh));
   }
 }

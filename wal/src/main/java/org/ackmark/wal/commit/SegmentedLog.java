@@ -44,6 +44,7 @@ public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
   private final Reads reads;
   private final Recovery.Cut recoveryCut;
   private final Closing closing = Closing.of(this::closeFromNowOn);
+  private volatile Thread closer; // the last to take the steps of closing
 
   private SegmentedLog(Disk disk, WalOptions options, Closeable lock, Recovery.Opened opened) {
     Recovery.Recovered recovered = opened.recovered();
@@ -323,11 +324,15 @@ public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
     try {
       closing.close();
     } finally {
-      progress.completions().awaitEnd(); // not among the steps, for which a listener may be waiting
+      // Not among the steps, nor in any other call: a listener may be waiting for them.
+      if (closer == Thread.currentThread()) {
+        progress.completions().awaitEnd();
+      }
     }
   }
 
   private void closeFromNowOn() throws IOException {
+    closer = Thread.currentThread();
     try {
       progress.beginClosing(closedMessage);
       closeThoughHeapIsFull();

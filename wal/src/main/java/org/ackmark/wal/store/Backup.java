@@ -1,5 +1,6 @@
 package org.ackmark.wal.store;
 
+import org.ackmark.wal.directory.BoundedMark;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -256,6 +257,9 @@ public final class Backup {
         snapshot.copyTo(to.disk());
       }
     }
+    if (from.snapshotLsn() > 0 || Author.of(from.log()) == Author.STORE) {
+      BoundedMark.set(to.disk(), true); // the backup still has the records
+    }
     return new Contents(from.firstLsn(), lastLsn, from.snapshotLsn(), digest.finish());
   }
 
@@ -265,6 +269,7 @@ public final class Backup {
       boolean ours =
           CopyTarget.isOfLogOrStore(name)
               || name.startsWith(ReplicaDirectory.TERMS)
+              || name.equals(BoundedMark.NAME)
               || name.equals(UnfinishedCopy.RESTORE);
       if (!unfinished || !ours) {
         throw notEmpty(target, name);

@@ -1,5 +1,7 @@
 package org.ackmark.wal.store;
 
+import org.ackmark.wal.directory.BoundedMark;
+import org.ackmark.wal.directory.ReplicaDirectory;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -17,7 +19,7 @@ import org.ackmark.wal.thread.Uninterrupted;
  */
 final class Housekeeper {
   /** A small store would otherwise be saved all the time. Replayed in a fraction of a second. */
-  static final long MIN_LOG_BYTES = 64 << 20;
+  private static final long MIN_LOG_BYTES = 64 << 20;
 
   /**
    * A store that has halved is saved again if that frees this much. All these cost one snapshot.
@@ -28,7 +30,7 @@ final class Housekeeper {
   private final ApplyQueue queue;
   private final Snapshots snapshots;
   private final StoreOptions options;
-  private final boolean foundHistory;
+  private final boolean keepsHistory;
   private final Thread thread;
 
   private volatile boolean stopping;
@@ -37,9 +39,9 @@ final class Housekeeper {
   private volatile long attemptedBytes;
 
   private Housekeeper(
-      Wal log, ApplyQueue queue, Snapshots snapshots, StoreOptions options, boolean foundHistory) {
+      Wal log, ApplyQueue queue, Snapshots snapshots, StoreOptions options, boolean keepsHistory) {
     this.log = log;
-    this.foundHistory = foundHistory;
+    this.keepsHistory = keepsHistory;
     this.queue = queue;
     this.snapshots = snapshots;
     this.options = options;
@@ -52,30 +54,46 @@ final class Housekeeper {
       Disk disk, Wal log, ApplyQueue queue, Snapshots snapshots, StoreOptions options)
       throws IOException {
     boolean byDefault = options.snapshotEveryBytes() == StoreOptions.BY_DEFAULT;
-    if (byDefault && log.directory().isEmpty()) {
+    boolean hasDirectory = log.directory().isPresent();
+    if (byDefault && !hasDirectory) {
       return start(disk, log, queue, snapshots, options.withSnapshotEveryBytes(0));
+    }
+    if (hasDirectory && !byDefault) {
+      BoundedMark.set(disk, options.snapshotEveryBytes() == StoreOptions.AS_MANY_AS_STORED);
+    } else if (byDefault && queue.visible().lsn() == 0 && !ReplicaDirectory.holdsTerms(disk)) {
+      BoundedMark.set(disk, true); // a new replica has done that, if its followers take snapshots
     }
     if (options.snapshotEveryRecords() == 0
         && options.snapshotEveryBytes() == 0
         && options.cleanEvery().isZero()) {
       return Optional.empty();
     }
-    boolean foundHistory = byDefault && History.isKeptElseMark(disk, log, queue.visible());
-    Housekeeper housekeeper = new Housekeeper(log, queue, snapshots, options, foundHistory);
-    housekeeper.thread.start();
-    return Optional.of(housekeeper);
+    boolean keepsHistory = byDefault && !BoundedMark.isIn(disk);
+    return Optional.of(new Housekeeper(log, queue, snapshots, options, keepsHistory).started());
+  }
+
+  private Housekeeper started() {
+    thread.start();
+    return this;
+  }
+
+  /** Returns one that continues the work of this one, which has been closed. */
+  Housekeeper resumed() {
+    return new Housekeeper(log, queue, snapshots, options, keepsHistory).started();
   }
 
   Optional<Exception> failure() {
-    if (failure == null && keepsHistory() && queue.visible().logBytes() >= MIN_LOG_BYTES) {
-      return log.directory().map(History::notCleaned);
+    long unsavedBytes = queue.visible().logBytes() - snapshots.savedLogBytes();
+    if (failure == null && keepsHistory && unsavedBytes >= MIN_LOG_BYTES) {
+      return log.directory().map(Housekeeper::notCleaned);
     }
     return Optional.ofNullable(failure);
   }
 
-  /** The first cleaning that the program asks for ends this, for later openings too. */
-  private boolean keepsHistory() {
-    return foundHistory && log.firstLsn() == 1;
+  private static IOException notCleaned(Disk disk) {
+    return new IOException(
+        "the log in directory=%s keeps growing, because StoreOptions.DEFAULTS deletes no records that were written with other options, by version 1.4.0 or earlier, or on replicas with snapshots=false. Use StoreOptions.BOUNDED to delete them, or StoreOptions.MANUAL to keep them"
+            .formatted(disk));
   }
 
   /** Called when a write has become visible. Cheap, never blocks. */
@@ -89,7 +107,7 @@ final class Housekeeper {
     StoreState now = queue.visible();
     long records = options.snapshotEveryRecords();
     long stored = now.table().bytes();
-    boolean bounded = options.snapshotEveryBytes() < 0 && !keepsHistory();
+    boolean bounded = options.snapshotEveryBytes() < 0 && !keepsHistory;
     long bytes = bounded ? Math.max(MIN_LOG_BYTES, stored) : options.snapshotEveryBytes();
     return (records > 0 && now.lsn() - attemptedLsn >= records)
         || (bytes > 0 && now.logBytes() - attemptedBytes >= bytes)

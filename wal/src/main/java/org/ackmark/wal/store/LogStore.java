@@ -47,7 +47,7 @@ public final class LogStore implements KeyValue {
   private final SnapshotFiles files;
   private final Snapshots snapshots;
   private final boolean readOnly;
-  private final Optional<Housekeeper> housekeeper;
+  private volatile Optional<Housekeeper> housekeeper;
   private final StoreRecovery recovery;
   private volatile boolean closed;
 
@@ -416,7 +416,11 @@ public final class LogStore implements KeyValue {
     try {
       log.close();
     } catch (IllegalStateException e) {
-      closed = wasClosed; // the log refuses this thread
+      if (!wasClosed) { // the log refuses this thread, so the store stays open
+        snapshots.resume();
+        housekeeper = housekeeper.map(Housekeeper::resumed);
+        closed = false;
+      }
       throw e;
     }
   }

@@ -27,6 +27,7 @@ final class Snapshots {
   private boolean closed;
   private volatile long durableLsn;
   private volatile long savedBytes;
+  private volatile long savedLogBytes;
 
   /** Starts with the durable snapshot {@code durableLsn}; 0 when there is none. */
   Snapshots(
@@ -56,6 +57,11 @@ final class Snapshots {
     return savedBytes;
   }
 
+  /** The {@link StoreState#logBytes} that the newest durable snapshot covers. */
+  long savedLogBytes() {
+    return savedLogBytes;
+  }
+
   long take() throws IOException, InterruptedException {
     try {
       awaitTurn();
@@ -65,6 +71,7 @@ final class Snapshots {
         syncLog(log, state.lsn());
         write(state);
         durableLsn = state.lsn();
+        savedLogBytes = state.logBytes();
       }
       // A log that refuses every cleaning must not collect snapshots too.
       try (Closeable _ = () -> files.deleteOlder(durableLsn)) {
@@ -164,5 +171,10 @@ final class Snapshots {
   synchronized void close() {
     closed = true;
     Uninterrupted.run(this::awaitIdle);
+  }
+
+  /** Undoes {@link #close}. */
+  synchronized void resume() {
+    closed = false;
   }
 }

@@ -56,10 +56,10 @@ public record StoreOptions(
    * Like {@link #BOUNDED}, except that it leaves two kinds of log as {@link #MANUAL} does:
    *
    * <ul>
-   *   <li>A log that other options have written, and that still starts at LSN 1, until its first
-   *       cleaning. Somebody may need that history. From 64 MiB on, {@link
-   *       LogStore#housekeepingFailure} says so. A replica's log is left only if it has that size
-   *       when it is opened.
+   *   <li>A log that was last written with other options than these two, or by version 1.4.0 or
+   *       earlier, because somebody may need its records; or whose replicas take no snapshots. From
+   *       64 MiB on, {@link LogStore#housekeepingFailure} says so. One opening with {@link
+   *       #BOUNDED} ends this.
    *   <li>A log without a {@linkplain org.ackmark.wal.Wal#directory directory}, such as {@code
    *       memory} or a third-party log, which may be unable to sync or to continue from a snapshot.
    * </ul>

@@ -1,5 +1,8 @@
 package org.ackmark.wal.store;
 
+import org.ackmark.wal.directory.BoundedMark;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -88,29 +91,58 @@ class DefaultStoreTest {
     simulated.open(StoreOptions.MANUAL).close(); // an empty log is no history
     try (LogStore _ = simulated.open(StoreOptions.DEFAULTS)) {
       Disk found = simulated.simDisk().crashLosingAll(CrashClass.POWER);
-      assertTrue(found.list().contains(History.BOUNDED_MARK));
+      assertTrue(found.list().contains(BoundedMark.NAME));
     }
   }
 
-  @Test
-  void shouldNotDeleteAHistoryThatOtherOptionsHaveKeptUntilItIsAskedTo() throws Exception {
+  /** A program may pass its records on, and only then ask for a snapshot. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldNotDeleteAHistoryThatOtherOptionsHaveKeptUntilItIsAskedTo(boolean cleaned)
+      throws Exception {
+    openedAndClosed(machine, StoreOptions.DEFAULTS);
     try (LogStore store = machine.open(StoreOptions.MANUAL)) {
       store.put(KEY, KEY);
     }
     try (LogStore store = machine.open(StoreOptions.DEFAULTS)) {
+      assertEquals(cleaned ? 1 : 0, cleaned ? store.snapshot() : store.snapshotLsn());
       assertEquals(Optional.empty(), store.housekeepingFailure(), "nothing is due yet");
       makeDue(store);
+      store.delete(KEY); // keeps the snapshot small
     }
     LogStore keeping = openedAndClosed(machine, StoreOptions.DEFAULTS);
-    assertEquals(0, keeping.snapshotLsn());
+    assertEquals(cleaned ? 1 : 0, keeping.snapshotLsn());
     String message = keeping.housekeepingFailure().orElseThrow().getMessage();
     assertTrue(message.contains("StoreOptions.MANUAL"), message);
 
+    assertEquals(RECORDS_UNTIL_DUE + 2, openedAndClosed(machine, StoreOptions.BOUNDED).snapshotLsn());
+    assertTrue(BoundedMark.isIn(machine.disk()), "the default options go on from here");
+  }
+
+  @Test
+  void shouldNotLetARestoredStoreGrowForEver() throws Exception {
+    SimDisk backup = new SimDisk("backup");
+    try (LogStore store = Machine.simulated(Variant.GROUP).open(StoreOptions.DEFAULTS)) {
+      store.put(KEY, KEY);
+      Backup.update(store, backup);
+    }
+    Backup.restore(backup, machine.disk());
     try (LogStore store = machine.open(StoreOptions.DEFAULTS)) {
-      long askedLsn = store.snapshot();
-      assertEquals(Optional.empty(), store.housekeepingFailure());
       makeDue(store);
-      while (store.snapshotLsn() == askedLsn) {
+    }
+    assertTrue(openedAndClosed(machine, StoreOptions.DEFAULTS).snapshotLsn() > 0);
+  }
+
+  @Test
+  void shouldNotStopItsSnapshotsAfterACloseThatWasRefused() throws Exception {
+    Wal[] log = new Wal[1];
+    LogOpener opener = (disk, durableLsn) -> log[0] = machine.opener().open(disk, durableLsn);
+    StoreOptions options = StoreOptions.DEFAULTS.withSnapshotEveryRecords(2);
+    try (LogStore store = LogStore.open(machine.disk(), opener, options)) {
+      store.put(KEY, KEY);
+      log[0].replay(1, (_, _) -> assertThrows(IllegalStateException.class, store::close));
+      store.put(KEY, KEY);
+      while (store.snapshotLsn() == 0) {
         Thread.sleep(1);
       }
     }
@@ -133,7 +165,7 @@ class DefaultStoreTest {
     try (LogStore _ = memory.open(StoreOptions.DEFAULTS)) {
       assertTrue(before.containsAll(housekeepers()));
     }
-    assertFalse(machine.disk().list().contains(History.BOUNDED_MARK));
+    assertFalse(machine.disk().list().contains(BoundedMark.NAME));
   }
 
   private static List<Thread> housekeepers() {
