@@ -1,8 +1,5 @@
 package org.ackmark.wal;
 
-import java.util.concurrent.FutureTask;
-import java.nio.ByteBuffer;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -10,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.ackmark.wal.Harness.Background;
 import org.ackmark.wal.Harness.Hold;
 import org.ackmark.wal.sim.Operation;
@@ -18,6 +17,7 @@ import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.Bytes;
 import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -215,7 +215,10 @@ final class StaleRegisters implements AutoCloseable {
       implements Network {
     @Override
     public void send(NodeId from, NodeId to, Message request, ReplyListener listener) {
-      if (to.equals(replica) && request instanceof StampMessage.Ask(RegisterMessage.Addressed(_, _, RegisterMessage.Store _))) {
+      if (to.equals(replica)
+          && request
+              instanceof
+              StampMessage.Ask(RegisterMessage.Addressed(_, _, RegisterMessage.Store _))) {
         timer.schedule(lagNs, () -> network.send(from, to, request, listener));
       } else {
         network.send(from, to, request, listener);

@@ -60,8 +60,10 @@ final class TimedNetwork implements Network {
 
     private synchronized void record(NodeId replica, Message request, TimedExchange exchange) {
       switch (request) {
-        case RegisterMessage.Addressed(_, _, RegisterMessage.Query _) -> reads.put(replica, exchange);
-        case RegisterMessage.Addressed(_, _, RegisterMessage.Store _) -> writes.put(replica, exchange);
+        case RegisterMessage.Addressed(_, _, RegisterMessage.Query _) ->
+            reads.put(replica, exchange);
+        case RegisterMessage.Addressed(_, _, RegisterMessage.Store _) ->
+            writes.put(replica, exchange);
         default -> {} // the coordinator identifies the replicas
       }
       notifyAll();

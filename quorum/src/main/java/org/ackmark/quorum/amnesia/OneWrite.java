@@ -114,7 +114,8 @@ final class OneWrite implements AutoCloseable {
 
   /** Whether a read that exactly these replicas answer does not return the write. */
   boolean isMissedBy(int answering) {
-    RegisterStore reader = readers.computeIfAbsent(Integer.bitCount(answering), r -> store(r, 1));
+    RegisterStore reader =
+        readers.computeIfAbsent(Integer.bitCount(answering), r -> store(r, replicas.size()));
     reachOnly(answering);
     return cluster.await(reader.readAsync(KEY)).value().filter(VALUE::equals).isEmpty();
   }

@@ -1,6 +1,5 @@
 package org.ackmark.quorum.log;
 
-import org.ackmark.wal.WalFailedException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,6 +21,7 @@ import org.ackmark.wal.RecordVisitor;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalCounters;
+import org.ackmark.wal.WalFailedException;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.commit.Closing;
 import org.ackmark.wal.commit.Epoch;
@@ -517,7 +517,10 @@ public final class QuorumWal implements Wal, AcknowledgesByWatermark, Backup.Ide
     }
   }
 
-  /** Any other call leaves them alone: a listener may be waiting for it, the network may be closed, or another log may use them. */
+  /**
+   * Any other call leaves them alone: a listener may be waiting for it, the network may be closed,
+   * or another log may use them.
+   */
   private void closeWorkers() {
     if (closesWorkers == Thread.currentThread()) {
       try {

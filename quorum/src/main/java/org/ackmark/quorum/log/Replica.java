@@ -1,6 +1,5 @@
 package org.ackmark.quorum.log;
 
-import org.ackmark.wal.directory.BoundedMark;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +17,7 @@ import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.commit.Closing;
+import org.ackmark.wal.directory.BoundedMark;
 import org.ackmark.wal.directory.FailStopDisk;
 import org.ackmark.wal.directory.ReplicaDirectory;
 import org.ackmark.wal.directory.SnapshotCopies;

@@ -27,7 +27,10 @@ record Hinting(CoordinatorContext means) {
 
   private void leaveHints(RegisterMessage.Store store, Round<RegisterMessage.Stored> round) {
     List<NodeId> missing =
-        means.options().replicas().stream().filter(replica -> !round.hasAnswered(replica)).toList();
+        means.options().replicas().stream()
+            .filter(replica -> !round.hasAnswered(replica))
+            .filter(replica -> !means.members().ask(known -> known.isMismatched(replica)))
+            .toList();
     for (int i = 0; i < missing.size(); i++) {
       try {
         leaveHint(store, round, missing.get(i), i);

@@ -92,6 +92,12 @@ record Identity(
             known.roster));
   }
 
+  /** Returns the identity that its store would get if it had none. */
+  Identity forgotten(long newDirectory) {
+    return new Identity(
+        newDirectory, revision + 1, NO_NODE, Roster.FIRST, false, Bytes.EMPTY, Roster.EMPTY);
+  }
+
   Identity acceptingLoss() {
     return new Identity(directory, revision + 1, node, generation, true, fillFrom, roster);
   }

@@ -16,7 +16,8 @@ import org.ackmark.wal.store.Bytes;
  * <pre>
  *   identity  | format, 1 (1 byte) | directory (8) | revision (8) | node (4) | generation (8) |
  *             | accepts loss (1) | length and bytes of the next key to fill | roster |
- *   roster    | inherited (1) | count and numbers of the members (4 each) | count and seats |
+ *   roster    | inherited (1) | lowest W (1) | count and numbers of the members (4 each) |
+ *             | count and seats |
  *   seat      | node (4) | generation (8) | directory (8) |
  * </pre>
  */
@@ -50,6 +51,7 @@ final class IdentityFormat {
 
   static void write(Roster roster, WireOut out) {
     out.u8(roster.inherited() ? 1 : 0);
+    out.u8(roster.leastW());
     out.i32(roster.members().size());
     roster.members().stream().sorted().forEach(out::i32);
     out.i32(roster.seats().size());
@@ -77,6 +79,7 @@ final class IdentityFormat {
 
   static Roster roster(WireIn in) throws BadMessageException {
     boolean inherited = in.u8() == 1;
+    int leastW = in.u8();
     Set<Integer> members = new HashSet<>();
     for (int left = count(in, Integer.BYTES, Quorum.MOST_REPLICAS); left > 0; left--) {
       members.add(in.i32());
@@ -85,7 +88,7 @@ final class IdentityFormat {
     for (int left = count(in, SEAT_BYTES, MAX_SEATS); left > 0; left--) {
       seats.add(seat(in));
     }
-    return new Roster(members, seats, inherited);
+    return new Roster(members, seats, inherited, leastW);
   }
 
   private static int count(WireIn in, int bytesEach, int most) throws BadMessageException {

@@ -145,6 +145,10 @@ final class LocalCopy {
     });
   }
 
+  CompletionStage<Identity> forgetIdentity() {
+    return changed(identity -> identity.forgotten(newDirectory));
+  }
+
   private boolean holdsRegisters() throws IOException, InterruptedException {
     return !page(Bytes.EMPTY).registers().isEmpty();
   }

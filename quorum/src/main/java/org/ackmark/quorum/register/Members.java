@@ -28,7 +28,7 @@ import org.ackmark.quorum.net.Timer;
  * the crash-consistent quorums of Michael, Ports, Sharma and Szekeres, DISC 2017.
  */
 final class Members {
-  /** The most requests that wait for one replica; further ones are lost. */
+  /** The most requests that wait for one replica while operations complete without it. */
   private static final int MAX_WAITING = 10_000;
 
   /** Receives replies. */
@@ -90,7 +90,8 @@ final class Members {
       return false;
     }
     Deque<Request> queue = waiting.get(request.to);
-    while (!queue.isEmpty() && (queue.size() >= MAX_WAITING || isOver(queue.peek()))) {
+    boolean spare = view.stamps.size() >= Math.max(options.quorum().r(), options.quorum().w());
+    while (!queue.isEmpty() && ((spare && queue.size() >= MAX_WAITING) || isOver(queue.peek()))) {
       queue.remove();
     }
     queue.add(request);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.ackmark.quorum.net.MessageTooLargeException;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.store.Bytes;
 
@@ -20,8 +21,11 @@ import org.ackmark.wal.store.Bytes;
  * Thread-safe; never blocks.
  */
 final class Refill {
-  /** Small enough to cross a link of 10 Mbit/s twice within the usual timeout. */
-  private static final int PAGE_BYTES = 256 << 10;
+  private static final int MIN_PAGE_BYTES = 4 << 10;
+  private static final int MAX_PAGE_BYTES = 1 << 20;
+
+  /** A page may take this part of the timeout to cross a link, which it shares with the calls. */
+  private static final int PAGES_IN_TIMEOUT = 16;
 
   private static final HedgeDelay AT_ONCE = HedgeDelay.of(new Hedging.AllAtOnce());
 
@@ -57,9 +61,9 @@ final class Refill {
 
   private void start(Job job) {
     if (job.sources == 0) {
-      give(job, Upkeep.Page.NOTHING);
+      give(job, Upkeep.Page.NOTHING, () -> {});
     } else if (claim(job.seat)) {
-      fetch(job);
+      fetch(job, MIN_PAGE_BYTES, Long.MAX_VALUE);
     }
   }
 
@@ -73,12 +77,14 @@ final class Refill {
     busyUntilNs.put(seat, means.deadlineNs());
   }
 
-  private void fetch(Job job) {
+  /** Pages double while they take little longer than the fastest one so far, and else halve. */
+  private void fetch(Job job, int pageBytes, long fastestNs) {
     if (closed) {
       return;
     }
     renew(job.seat);
-    int maxBytes = Math.min(PAGE_BYTES, means.network().mostPayloadBytes() / 2);
+    int maxBytes = Math.min(pageBytes, means.network().mostPayloadBytes() / 2);
+    long startNs = means.timer().nowNs();
     List<NodeId> others =
         means
             .members()
@@ -90,7 +96,14 @@ final class Refill {
         .ask(new Upkeep.Scan(job.seat, job.from, maxBytes), others, AT_ONCE, means.deadlineNs())
         .thenAccept(pages -> {
           renew(job.seat);
-          give(job, merged(pages.values()).within(maxBytes));
+          long tookNs = means.timer().nowNs() - startNs;
+          boolean quick =
+              tookNs - fastestNs < means.options().timeout().toNanos() / PAGES_IN_TIMEOUT;
+          int nextBytes =
+              Math.clamp(quick ? 2L * pageBytes : pageBytes / 2, MIN_PAGE_BYTES, MAX_PAGE_BYTES);
+          Upkeep.Page page = merged(pages.values()).within(maxBytes);
+          Job rest = new Job(job.node, job.seat, job.sources, page.next());
+          giveAnySize(job, page, () -> fetch(rest, nextBytes, Math.min(fastestNs, tookNs)));
         })
         .exceptionally(failure -> {
           failures.put(job.node, "the last attempt failed: " + reason(Stages.cause(failure)));
@@ -122,7 +135,32 @@ final class Refill {
         List.copyOf(end.map(newest::headMap).orElse(newest).values()), end.orElse(Bytes.EMPTY));
   }
 
-  private void give(Job job, Upkeep.Page page) {
+  /** A register may fit into a message only by itself. The page then follows without it. */
+  private void giveAnySize(Job job, Upkeep.Page page, Runnable next) {
+    try {
+      give(job, page, next);
+    } catch (MessageTooLargeException e) {
+      List<RegisterMessage.Store> registers = page.registers();
+      if (registers.size() != 1) {
+        throw e;
+      }
+      means
+          .network()
+          .send(
+              means.self(),
+              job.node,
+              registers.getFirst(),
+              (_, reply) -> {
+                if (reply instanceof RegisterMessage.Refused(String reason)) {
+                  failures.put(job.node, reason);
+                } else {
+                  give(job, new Upkeep.Page(List.of(), page.next()), next);
+                }
+              });
+    }
+  }
+
+  private void give(Job job, Upkeep.Page page, Runnable next) {
     Roster roster = means.members().ask(Standings::roster);
     Upkeep.Enrol enrol = new Upkeep.Enrol(job.seat.directory(), job.seat.node(), roster);
     Upkeep.Fill fill = new Upkeep.Fill(enrol, job.seat.generation(), job.from, page);
@@ -139,7 +177,7 @@ final class Refill {
                   failures.remove(job.node);
                   learn(job.node, identity);
                   if (!page.isLast() && !continued.getAndSet(true)) {
-                    fetch(new Job(job.node, job.seat, job.sources, page.next()));
+                    next.run();
                   }
                 }
                 case Upkeep.Described(Identity identity) -> learn(job.node, identity);

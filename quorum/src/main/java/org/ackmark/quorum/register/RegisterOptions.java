@@ -7,9 +7,9 @@ import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.NodeId;
 
 /**
- * The settings of a coordinator that reads and writes replicated registers. All coordinators that
- * access the same key must use the same protocol and the same replicas, and compatible quorums.
- * Immutable.
+ * The settings of a coordinator that reads and writes replicated registers. All coordinators of a
+ * replica must name the same replicas. Those that access the same key must also use the same
+ * protocol, and compatible quorums. Immutable.
  *
  * @param replicas the N nodes that hold every key, in order of preference
  * @param quorum how many replicas must answer

@@ -22,7 +22,8 @@ import org.ackmark.wal.store.KeyValue;
  *
  * <p>The store also holds the replica's identity, under one reserved key. A replica that starts on
  * an empty store in place of a lost one does not count until a coordinator has filled it from the
- * others. A store of another node or another set never counts. See {@link RegisterStore#problems}.
+ * others. A store of another node or another set never counts. See {@link
+ * RegisterStore#checkReplicas}.
  *
  * <p>Thread-safe. A call blocks only if a read from the local store blocks, or its buffer is full.
  */
@@ -66,6 +67,17 @@ public final class RegisterReplica implements Service {
       throw new IllegalArgumentException("store=" + store + " is not known to have lost anything");
     }
     Stages.await(copy.changed(Identity::acceptingLoss));
+  }
+
+  /**
+   * Releases a store from its set, and keeps its registers. The next set that it joins takes it on
+   * trust, so do this for all replicas at once, while they and their coordinators are stopped.
+   * Blocks until the change is synced.
+   *
+   * @throws IOException when the store fails
+   */
+  public static void forgetIdentity(KeyValue store) throws IOException, InterruptedException {
+    Stages.await(new LocalCopy(store).forgetIdentity());
   }
 
   @Override

@@ -98,11 +98,27 @@ public final class RegisterStore implements KeyValue {
   }
 
   /**
-   * Returns the replicas that do not count, each with the reason, as far as this coordinator's
-   * operations have shown. A replica that has counted and is merely down is not among them.
+   * Asks every replica whether it counts, without blocking, and starts to fill those that have lost
+   * their directories. The stage completes when all count, or else after the timeout.
+   *
+   * @return the replicas that do not count or do not answer, each with the reason
    */
-  public Map<NodeId, String> problems() {
-    return means.members().problems();
+  public CompletionStage<Map<NodeId, String>> checkReplicas() {
+    if (closed) {
+      return CompletableFuture.failedStage(closedFailure());
+    }
+    List<NodeId> replicas = means.options().replicas();
+    Round<RegisterMessage.TagHeld> round =
+        new Round<>(means, Phase.QUERY_TAG, RegisterMessage.TagHeld.class, replicas.size());
+    round.allowSubstitutes(); // so that one refusal does not cut the others' time short
+    return round
+        .ask(new RegisterMessage.QueryTag(Identity.KEY), replicas, AT_ONCE, means.deadlineNs())
+        .handle((_, _) -> {
+          Map<NodeId, String> problems = means.members().problems();
+          replicas.forEach(replica ->
+              round.silence(replica).ifPresent(why -> problems.putIfAbsent(replica, why)));
+          return problems;
+        });
   }
 
   /**

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ackmark.quorum.Quorum;
 
 /**
  * Says which directory serves each replica of a set of registers. Every replica stores a roster,
@@ -18,9 +19,10 @@ import java.util.stream.Stream;
  * @param members the numbers of the N replicas
  * @param inherited whether a directory held registers before it had a seat. A node without a seat
  *     may then have acknowledged writes too
+ * @param leastW the lowest W of any coordinator, and so the fewest copies that a write may have
  */
-record Roster(Set<Integer> members, Set<Seat> seats, boolean inherited) {
-  static final Roster EMPTY = new Roster(Set.of(), Set.of(), false);
+record Roster(Set<Integer> members, Set<Seat> seats, boolean inherited, int leastW) {
+  static final Roster EMPTY = new Roster(Set.of(), Set.of(), false, Quorum.MOST_REPLICAS);
 
   /** The generation of a node's first directory, which has nothing to regain. */
   static final long FIRST = 1;
@@ -62,6 +64,11 @@ record Roster(Set<Integer> members, Set<Seat> seats, boolean inherited) {
     return seat(seat.node).equals(Optional.of(seat));
   }
 
+  /** Whether the roster names the directory that the node had first. */
+  boolean hasFirstSeat(int node) {
+    return seatsOf(node).anyMatch(seat -> seat.generation == FIRST);
+  }
+
   /** Whether the node had a seat before this one. */
   boolean hasPredecessor(Seat seat) {
     return seatsOf(seat.node).anyMatch(other -> other.generation < seat.generation);
@@ -78,6 +85,10 @@ record Roster(Set<Integer> members, Set<Seat> seats, boolean inherited) {
     all.removeIf(seat ->
         seat.generation > FIRST + 1
             && seat.generation < Math.max(generation(seat.node), other.generation(seat.node)));
-    return new Roster(isEmpty() ? other.members : members, all, inherited || other.inherited);
+    return new Roster(
+        isEmpty() ? other.members : members,
+        all,
+        inherited || other.inherited,
+        Math.min(leastW, other.leastW));
   }
 }

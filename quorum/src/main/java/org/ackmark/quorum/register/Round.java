@@ -3,10 +3,9 @@ package org.ackmark.quorum.register;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -33,8 +32,7 @@ final class Round<A extends Message> {
   // guarded by this
   private final Map<NodeId, A> answers = new LinkedHashMap<>();
   private final Map<NodeId, Long> lossesAtAnswer = new LinkedHashMap<>(); // see Members
-  private final Set<NodeId> refusals = new LinkedHashSet<>();
-  private String lastRefusal;
+  private final Map<NodeId, String> refusals = new LinkedHashMap<>();
   private boolean substituted;
   private List<NodeId> reserve = List.of();
   private BiConsumer<NodeId, A> late = (replica, answer) -> {};
@@ -109,7 +107,7 @@ final class Round<A extends Message> {
     synchronized (this) {
       silent =
           targets.stream()
-              .filter(node -> !answers.containsKey(node) && !refusals.contains(node))
+              .filter(node -> !answers.containsKey(node) && !refusals.containsKey(node))
               .filter(node -> !reserve.contains(node))
               .toList();
     }
@@ -212,12 +210,11 @@ final class Round<A extends Message> {
   private void refused(NodeId replica, String reason) {
     boolean hopeless;
     synchronized (this) {
-      refusals.add(replica);
-      lastRefusal = replica + ": " + reason;
+      refusals.put(replica, reason);
       hopeless = !substituted && replicas - refusals.size() < needed;
     }
     if (hopeless) {
-      fail(lastRefusal);
+      fail(replica + ": " + reason);
     } else {
       askReserve(); // this replica will not answer, so the others are asked now
     }
@@ -242,6 +239,13 @@ final class Round<A extends Message> {
   /** Sets a listener for answers that arrive when there are enough already. */
   synchronized void whenLate(BiConsumer<NodeId, A> listener) {
     late = listener;
+  }
+
+  /** Says why the replica's answer is missing; empty if it is there. */
+  synchronized Optional<String> silence(NodeId replica) {
+    return hasAnswered(replica)
+        ? Optional.empty()
+        : Optional.of(refusals.getOrDefault(replica, "it does not answer"));
   }
 
   synchronized boolean hasAnswered(NodeId replica) {

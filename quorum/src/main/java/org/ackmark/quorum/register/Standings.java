@@ -27,7 +27,7 @@ final class Standings {
   private final Set<NodeId> anonymous = new HashSet<>();
 
   private Roster roster = Roster.EMPTY;
-  private boolean certain; // that the roster is of the right set; from then on it only grows
+  private boolean certain; // that the roster is of the right set
   private boolean waited; // for the replicas that have not answered
 
   Standings(RegisterOptions options) {
@@ -53,15 +53,26 @@ final class Standings {
     identities.remove(node);
     anonymous.remove(node);
     identity.ifPresentOrElse(its -> identities.put(node, its), () -> anonymous.add(node));
-    if (!certain) {
-      chooseSet();
-    }
+    chooseSet();
     for (Identity each : identities.values()) {
       roster = each.roster().isOfSameSet(roster) ? roster.merged(each.roster()) : roster;
     }
+    roster = roster.isEmpty() ? roster : roster.merged(naming(Set.of(), false));
   }
 
-  /** Takes the set that most directories belong to; none if two are as common. */
+  private Roster naming(Set<Roster.Seat> seats, boolean inherited) {
+    return new Roster(members, seats, inherited, quorum.w());
+  }
+
+  /** They may be upgraded, and lose their directories, while nobody asks them. */
+  void forgetAnonymous() {
+    anonymous.clear();
+  }
+
+  /**
+   * Takes the set that most directories belong to; none if two are as common. Only a majority can
+   * overturn a certain choice.
+   */
   private void chooseSet() {
     List<Roster> found =
         identities.values().stream()
@@ -70,12 +81,18 @@ final class Standings {
             .toList();
     long most = found.stream().mapToLong(each -> support(each, found)).max().orElse(0);
     List<Roster> best = found.stream().filter(each -> support(each, found) == most).toList();
-    roster = most > 0 && best.size() <= most ? best.getFirst() : Roster.EMPTY;
-    certain = most >= majority();
+    if (!certain || (most >= majority() && !best.getFirst().isOfSameSet(roster))) {
+      roster = most > 0 && best.size() <= most ? best.getFirst() : Roster.EMPTY;
+      certain = most >= majority();
+    }
   }
 
   private static long support(Roster one, List<Roster> all) {
     return all.stream().filter(one::isOfSameSet).count();
+  }
+
+  boolean isCertain() {
+    return certain;
   }
 
   /** From now on, replicas count although too few have answered to be certain of their set. */
@@ -89,7 +106,7 @@ final class Standings {
     }
     Identity its = identities.get(node);
     if (its == null) {
-      return anonymous.contains(node);
+      return anonymous.contains(node) && roster.generation(node.number()) == 0;
     }
     return mismatch(node, its).isEmpty()
         && (its.holdsSeat(node.number(), roster)
@@ -101,7 +118,7 @@ final class Standings {
     if (its.node() == Identity.NO_NODE) {
       boolean displaces =
           its.isInherited()
-              && roster.generation(node.number()) > 0
+              && roster.hasFirstSeat(node.number())
               && !its.holdsSeat(node.number(), roster);
       return displaces
           ? Optional.of("its directory holds registers, but is not the one that it had")
@@ -120,6 +137,10 @@ final class Standings {
         : Optional.of("its directory belongs to node=" + its.node());
   }
 
+  boolean isMismatched(NodeId node) {
+    return identity(node).flatMap(its -> mismatch(node, its)).isPresent();
+  }
+
   /** Whether the node has a directory that could count, but does not. */
   private boolean isLacking(NodeId node) {
     return identity(node).filter(its -> mismatch(node, its).isEmpty()).isPresent() && !counts(node);
@@ -133,7 +154,8 @@ final class Standings {
     return Optional.of(
         identity(node)
             .map(its -> mismatch(node, its).orElseGet(() -> lack(node, its)))
-            .orElse("it has not answered yet"));
+            .orElse(
+                anonymous.contains(node) ? "it has been downgraded" : "it has not answered yet"));
   }
 
   private String lack(NodeId node, Identity its) {
@@ -153,7 +175,8 @@ final class Standings {
   /** The seat that the directory has, or else the one that it would get. */
   private Roster.Seat seatFor(NodeId node, Identity its) {
     long last = roster.generation(node.number());
-    boolean mayHaveServed = last == 0 && roster.inherited() && !its.isInherited();
+    boolean mayHaveServed =
+        last == 0 && (roster.inherited() || !anonymous.isEmpty()) && !its.isInherited();
     long next = (mayHaveServed ? Roster.FIRST : last) + 1;
     return roster
         .seat(node.number())
@@ -174,11 +197,12 @@ final class Standings {
       return 0;
     }
     int n = quorum.n();
-    int safe = Math.min(n - 1, Math.max(quorum.r(), n - Math.min(quorum.r(), quorum.w()) + 1));
+    int w = Math.min(quorum.w(), roster.leastW());
+    int safe = Math.min(n - 1, Math.max(quorum.r(), n - Math.min(quorum.r(), w) + 1));
     if (its.acceptsLoss() || !roster.hasPredecessor(seat)) {
       return (int) Math.min(safe, replicas.stream().filter(other -> !isLacking(other)).count());
     }
-    return quorum.w() == 1 ? n : safe;
+    return w == 1 ? n : safe;
   }
 
   /**
@@ -198,7 +222,7 @@ final class Standings {
       return;
     }
     for (NodeId node : usable) { // first these, because they change what the empty ones need
-      if (identities.get(node).isInherited()) {
+      if (identities.get(node).isInherited() && counts(node)) {
         give(node);
       }
     }
@@ -214,7 +238,7 @@ final class Standings {
     Identity its = identities.get(node);
     Roster.Seat seat = seatFor(node, its);
     if (!roster.isCurrent(seat)) {
-      roster = roster.merged(new Roster(members, Set.of(seat), its.isInherited()));
+      roster = roster.merged(naming(Set.of(seat), its.isInherited()));
       certain = true;
     }
   }

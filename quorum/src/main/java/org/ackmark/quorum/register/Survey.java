@@ -18,12 +18,13 @@ import org.ackmark.quorum.net.NodeId;
 final class Survey {
   private static final long MAX_PAUSE_NS = 250_000_000;
 
-  /** A first operation may need a pause and three round trips before its own. */
+  private static final long MAX_PATIENCE_NS = 2_000_000_000;
   private static final int PAUSES_IN_TIMEOUT = 8;
 
   private final CoordinatorContext means;
   private final Refill refill;
   private final long pauseNs;
+  private final long patienceNs; // for silent replicas, while the others may be of the wrong set
   private final Map<NodeId, String> refusals = new ConcurrentHashMap<>();
   private final AtomicBoolean running = new AtomicBoolean();
   private volatile long wantedUntilNs;
@@ -33,6 +34,7 @@ final class Survey {
     this.refill = new Refill(means);
     this.pauseNs =
         Math.clamp(means.options().timeout().toNanos() / PAUSES_IN_TIMEOUT, 1, MAX_PAUSE_NS);
+    this.patienceNs = Math.min(means.options().timeout().toNanos() / 2, MAX_PATIENCE_NS);
   }
 
   /** Keeps the survey going for one timeout. */
@@ -58,10 +60,11 @@ final class Survey {
       new Poll().ask();
     } else {
       means.members().forgetOver();
+      means.members().update(Standings::forgetAnonymous);
     }
   }
 
-  /** One question to all replicas. Those that answer late get one pause after a majority. */
+  /** One question to all replicas. After a majority has answered, it waits a while for the rest. */
   private final class Poll {
     private final long deadlineNs = means.deadlineNs();
     private final Set<NodeId> heard = new TreeSet<>(); // guarded by this
@@ -98,9 +101,10 @@ final class Survey {
       if (count == means.options().quorum().n()) {
         decide();
       } else if (count == means.members().ask(Standings::majority)) {
-        means.timer().schedule(pauseNs, this::decide);
+        boolean certain = means.members().ask(Standings::isCertain);
+        means.timer().schedule(certain ? pauseNs : patienceNs, this::decide);
       } else if (count == 1) {
-        means.timer().schedule(pauseNs, () -> means.members().update(Standings::stopWaiting));
+        means.timer().schedule(patienceNs, () -> means.members().update(Standings::stopWaiting));
       }
     }
 

@@ -1,12 +1,11 @@
 package org.ackmark.quorum.log;
 
-import org.ackmark.wal.WalFailedException;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.ackmark.quorum.log.SimLogs.ATHENS;
 import static org.ackmark.quorum.log.SimLogs.BYZANTIUM;
 import static org.ackmark.quorum.log.SimLogs.CYRENE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -30,6 +29,7 @@ import org.ackmark.quorum.net.LocalTimer;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalFailedException;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.LogOpener;

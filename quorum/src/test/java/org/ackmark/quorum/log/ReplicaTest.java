@@ -1,12 +1,5 @@
 package org.ackmark.quorum.log;
 
-import java.io.IOException;
-import org.ackmark.wal.store.LogOpener;
-import org.ackmark.wal.WalOptions;
-import org.ackmark.wal.Variant;
-import org.ackmark.wal.directory.BoundedMark;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.ackmark.quorum.log.ReplicaCrashTest.LEADERS;
 import static org.ackmark.quorum.log.ReplicaCrashTest.THIRD;
 import static org.ackmark.quorum.log.ReplicaCrashTest.ask;
@@ -18,6 +11,7 @@ import static org.ackmark.quorum.log.SimLogs.ATHENS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,9 +23,15 @@ import java.util.concurrent.Future;
 import org.ackmark.quorum.log.LogReply.Failed;
 import org.ackmark.quorum.log.LogReply.Promise;
 import org.ackmark.quorum.log.LogReply.Wants;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.directory.BoundedMark;
 import org.ackmark.wal.sim.SimDisk;
+import org.ackmark.wal.store.LogOpener;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a replica promises, and what it takes from whom. */
 @Timeout(60)
@@ -105,7 +105,8 @@ class ReplicaTest {
   /** A default store cleans only a marked directory, and any follower may be the next leader. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldLetADefaultStoreCleanANewFollowerOnlyIfItTakesSnapshots(boolean snapshots) throws IOException {
+  void shouldLetADefaultStoreCleanANewFollowerOnlyIfItTakesSnapshots(boolean snapshots)
+      throws IOException {
     SimDisk fresh = new SimDisk("fresh");
     LogOpener small = LogOpener.of(WalOptions.of(Variant.SYNC).withSegmentBytes(32 << 10));
     try (Workers threads = Workers.threads("fresh")) {

@@ -6,6 +6,7 @@ import static org.ackmark.quorum.register.Cities.BOB;
 import static org.ackmark.quorum.register.Cities.BYZANTIUM;
 import static org.ackmark.quorum.register.Cities.CAROL;
 import static org.ackmark.quorum.register.Cities.CYRENE;
+import static org.ackmark.quorum.register.Cities.DELPHI;
 import static org.ackmark.quorum.register.Cities.THREE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -21,9 +22,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.Message;
+import org.ackmark.quorum.net.MessageTooLargeException;
+import org.ackmark.quorum.net.Network;
 import org.ackmark.quorum.net.NodeId;
+import org.ackmark.quorum.net.WireOut;
 import org.ackmark.quorum.sim.MessageHook;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
@@ -36,6 +41,7 @@ import org.ackmark.wal.store.Change;
 import org.ackmark.wal.store.LogOpener;
 import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
+import org.ackmark.wal.store.Versioned;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,7 +93,7 @@ class LostDirectoryTest {
     assertRefused(store, "byzantium does not count: it has lost its directory");
     cities.node(ATHENS).start();
     use(store);
-    assertEquals(Map.of(), store.problems());
+    assertEquals(Map.of(), cities.await(store.checkReplicas()));
     cities.node(ATHENS).crash(CrashClass.POWER);
     assertEquals("value", cities.get(store, "title"));
   }
@@ -124,7 +130,7 @@ class LostDirectoryTest {
     cities.newcomer(BOB, ABD).readAsync(KEY);
     use(cities.newcomer(CAROL, ABD));
     assertEquals(before, registersOf(BYZANTIUM));
-    assertTrue(pages[0] <= (40 - halfway) / 2 + 2, "two copied it all: pages=" + pages[0]);
+    assertTrue(pages[0] <= 16, "two copied it all: pages=" + pages[0]);
   }
 
   private List<Change> registersOf(NodeId replica) throws IOException {
@@ -174,7 +180,7 @@ class LostDirectoryTest {
     cities.client(ALICE, ABD);
     Identity before = cities.identity(ATHENS).orElseThrow();
     Roster.Seat replacement = new Roster.Seat(BYZANTIUM.number(), 2, 7);
-    Roster news = before.roster().merged(new Roster(Set.of(), Set.of(replacement), false));
+    Roster news = before.roster().merged(new Roster(Set.of(), Set.of(replacement), false, 2));
     RegisterReplica athens = new RegisterReplica(cities.store(ATHENS));
     Message write = new RegisterMessage.Store(KEY, new Tag(1), Optional.of(KEY));
     CompletableFuture<Message> reply = new CompletableFuture<>();
@@ -198,7 +204,7 @@ class LostDirectoryTest {
     }
     cities.exchange(CYRENE, prepared);
     use(store);
-    assertEquals(Map.of(), store.problems());
+    assertEquals(Map.of(), cities.await(store.checkReplicas()));
     assertEquals("value", cities.copy(BYZANTIUM, "title"));
     assertFalse(cities.identity(CYRENE).orElseThrow().acceptsLoss());
   }
@@ -233,12 +239,18 @@ class LostDirectoryTest {
     writeWithoutCyrene("value");
     cities.exchange(BYZANTIUM, foreign);
     Optional<Identity> before = cities.identity(BYZANTIUM);
-    RegisterStore store = cities.newcomer(BOB, ABD);
+    cities.withFallback(DELPHI, THREE);
+    for (NodeId far : List.of(ATHENS, CYRENE)) { // so that the foreign one answers first
+      cities.cluster.network().slow(far, BOB, Duration.ofMillis(150).toNanos());
+    }
+    RegisterStore store =
+        cities.newcomer(BOB, ABD.withHandoff(Handoff.strict(Duration.ofMillis(5), DELPHI)));
     assertEquals("value", cities.get(store, "title"));
     cities.put(store, "title", "next");
     use(store);
     assertEquals(
-        Map.of(BYZANTIUM, "its directory belongs to another set of registers"), store.problems());
+        Map.of(BYZANTIUM, "its directory belongs to another set of registers"),
+        cities.await(store.checkReplicas()));
     assertEquals("foreign", cities.copy(BYZANTIUM, "title"));
     assertEquals(before, cities.identity(BYZANTIUM));
   }
@@ -271,7 +283,94 @@ class LostDirectoryTest {
     cities.separate(BOB, ATHENS);
     cities.await(alice.putAsync(KEY, KEY).thenCombine(bob.putAsync(KEY, KEY), Boolean::logicalAnd));
     cities.heal();
-    assertEquals(Map.of(), cities.client(CAROL, ABD).problems());
+    assertEquals(Map.of(), cities.await(cities.client(CAROL, ABD).checkReplicas()));
+  }
+
+  @Test
+  void shouldNotFoundANewSetFromEmptyDirectoriesWhileTheIntactOneIsSlow() {
+    writeWithoutCyrene("value");
+    List.of(BYZANTIUM, CYRENE).forEach(this::empty);
+    RegisterStore store = cities.newcomer(BOB, ABD);
+    cities.cluster.network().slow(ATHENS, BOB, Duration.ofMillis(400).toNanos());
+    assertRefused(store, "it has lost its directory");
+  }
+
+  @Test
+  void shouldNotKeepToASetThatWasFoundedByMistake() {
+    writeWithoutCyrene("value");
+    cities.node(CYRENE).crash(CrashClass.POWER);
+    SimDisk athens = empty(ATHENS);
+    SimDisk byzantium = empty(BYZANTIUM);
+    RegisterStore store = cities.client(BOB, ABD);
+    cities.exchange(ATHENS, athens);
+    cities.exchange(BYZANTIUM, byzantium);
+    assertEquals("value", cities.get(store, "title"));
+  }
+
+  @Test
+  void shouldNotFillByItsOwnQuorumWhenAnotherCoordinatorWritesFewerCopies() {
+    RegisterStore majority = cities.client(ALICE, ABD);
+    cities.client(BOB, RegisterOptions.abd(THREE, new Quorum(3, 3, 1, Level.SYNCED)));
+    empty(BYZANTIUM);
+    assertTrue(cities.await(majority.checkReplicas()).get(BYZANTIUM).contains("acceptLoss"));
+  }
+
+  @Test
+  void shouldNotCallReplicasSoundThatNoOperationHasAsked() {
+    RegisterStore idle = writeWithoutCyrene("value");
+    empty(BYZANTIUM);
+    assertEquals(Map.of(), cities.await(idle.checkReplicas()));
+    assertEquals("value", cities.copy(BYZANTIUM, "title"));
+    cities.node(CYRENE).crash(CrashClass.POWER);
+    assertEquals(Map.of(CYRENE, "it does not answer"), cities.await(idle.checkReplicas()));
+  }
+
+  @Test
+  void shouldKeepTheRegistersOfStoresThatAreReleasedForOtherMembers() throws Exception {
+    writeWithoutCyrene("value");
+    for (NodeId node : List.of(ATHENS, CYRENE)) {
+      SimDisk disk = empty(node);
+      try (LogStore stopped = open(disk)) {
+        RegisterReplica.forgetIdentity(stopped);
+      }
+      cities.exchange(node, disk);
+    }
+    RegisterOptions two = RegisterOptions.abd(List.of(ATHENS, CYRENE), Quorum.majority(2));
+    assertEquals("value", cities.get(cities.newcomer(BOB, two), "title"));
+  }
+
+  @Test
+  void shouldNotDropTheFirstCallsOfABusyCoordinator() {
+    cities.client(ALICE, ABD);
+    RegisterStore store = cities.newcomer(BOB, ABD);
+    List<CompletionStage<Versioned>> reads =
+        Stream.generate(() -> store.readAsync(KEY)).limit(10_001).toList();
+    assertEquals(Versioned.ABSENT, cities.await(reads.getFirst()));
+  }
+
+  @Test
+  void shouldFillInARegisterThatOnlyJustFitsIntoAMessage() {
+    String value = "v".repeat(1000);
+    writeWithoutCyrene(value);
+    empty(BYZANTIUM);
+    RegisterStore store =
+        cities.client(
+            BOB,
+            host -> {
+              Network narrow =
+                  (from, to, request, listener) -> {
+                    WireOut size = WireOut.counting();
+                    new RegisterCodec().write(request, size);
+                    if (size.bytes() > 1040) {
+                      throw new MessageTooLargeException(size.bytes(), 1040);
+                    }
+                    host.network().send(from, to, request, listener);
+                  };
+              return new Cities.Started(
+                  new RegisterStore(BOB, 1, ABD, narrow, host.timer()), () -> {});
+            });
+    assertEquals(Map.of(), cities.await(store.checkReplicas()));
+    assertEquals(value, cities.copy(BYZANTIUM, "title"));
   }
 
   @Test

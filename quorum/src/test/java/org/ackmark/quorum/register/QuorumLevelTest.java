@@ -57,7 +57,8 @@ class QuorumLevelTest {
       cities.put(store, "title", "value");
       restartAll(cities, crash, THREE);
       assertEquals(left, cities.get(store, "title"));
-      assertEquals(Map.of(), store.problems(), "a crash is no loss of a directory");
+      assertEquals(
+          Map.of(), cities.await(store.checkReplicas()), "a crash is no loss of a directory");
     }
   }
 

@@ -27,7 +27,7 @@ class RegisterCodecTest {
       new RegisterMessage.Store(KEY, TAG, Optional.empty());
   private static final NodeId ATHENS = new NodeId(0, "athens");
   private static final Roster.Seat SEAT = new Roster.Seat(1, 2, -3);
-  private static final Roster ROSTER = new Roster(Set.of(0, 1, 2), Set.of(SEAT), true);
+  private static final Roster ROSTER = new Roster(Set.of(0, 1, 2), Set.of(SEAT), true, 2);
   private static final Identity IDENTITY = new Identity(-3, 4, 1, 2, true, KEY, ROSTER);
   private static final Upkeep.Enrol ENROL = new Upkeep.Enrol(-3, 1, ROSTER);
   private static final Upkeep.Page PAGE = new Upkeep.Page(List.of(DELETE), KEY);

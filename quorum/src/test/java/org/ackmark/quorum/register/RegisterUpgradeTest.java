@@ -13,6 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.net.NodeId;
@@ -102,6 +104,43 @@ class RegisterUpgradeTest {
     cities.node(node).crash(CrashClass.PROCESS);
     cities.node(node).mount(name, disk);
     cities.node(node).start();
+  }
+
+  private void upgrade(NodeId node) {
+    upgraded.add(node);
+    cities.node(node).crash(CrashClass.PROCESS);
+    cities.node(node).start();
+  }
+
+  @Test
+  void shouldNotTrustAReplicaForEverThatHadNoIdentityWhenItWasLastAsked() {
+    cities.put(store, "title", "old");
+    cities.cluster.runFor(Duration.ofSeconds(3));
+    THREE.forEach(this::upgrade);
+    RegisterStore writer = cities.client(BOB, ABD);
+    cities.separate(BOB, CYRENE);
+    cities.put(writer, "title", "new");
+    cities.exchange(BYZANTIUM, new SimDisk("empty"));
+    cities.node(ATHENS).crash(CrashClass.PROCESS);
+    cities.awaitFailure(store.readAsync(Bytes.utf8("title")));
+  }
+
+  @Test
+  void shouldNotFoundASetFromUnmountedVolumesBesideAnOldReplica() {
+    cities.put(store, "title", "value");
+    cities.settle();
+    upgraded.addAll(List.of(ATHENS, BYZANTIUM));
+    SimDisk athens = cities.exchange(ATHENS, new SimDisk("empty"));
+    SimDisk byzantium = cities.exchange(BYZANTIUM, new SimDisk("empty"));
+    RegisterStore reader = cities.newcomer(BOB, ABD);
+    cities.awaitFailure(reader.readAsync(Bytes.utf8("title")));
+
+    cities.exchange(ATHENS, athens);
+    upgrade(CYRENE);
+    assertEquals(Map.of(), cities.await(reader.checkReplicas()));
+    cities.exchange(BYZANTIUM, byzantium);
+    assertEquals(Map.of(), cities.await(reader.checkReplicas()));
+    assertEquals("value", cities.get(reader, "title"));
   }
 
   @Test

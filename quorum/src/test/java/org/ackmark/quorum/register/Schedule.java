@@ -26,7 +26,6 @@ import org.ackmark.quorum.sim.LinkQuality;
 import org.ackmark.quorum.sim.SimCluster;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
-import org.ackmark.wal.store.Bytes;
 
 /**
  * Three clients, each with two operations in flight at a time, on one to three keys, while things
@@ -186,11 +185,10 @@ final class Schedule {
   /** Asks a new coordinator, which has to meet every replica. */
   private Map<NodeId, String> problems() {
     RegisterStore last = cities.newcomer(new NodeId(13, "dave"), options);
-    for (int i = 0; i < 3; i++) {
-      last.readAsync(Bytes.utf8("other"));
-      cluster.runFor(Setup.TIMEOUT.multipliedBy(2));
+    for (int i = 0; i < 3; i++) { // a fill may take longer than one timeout
+      cluster.await(last.checkReplicas());
     }
-    return last.problems();
+    return cluster.await(last.checkReplicas());
   }
 
   private void play() {

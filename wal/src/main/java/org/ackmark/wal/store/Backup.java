@@ -1,6 +1,5 @@
 package org.ackmark.wal.store;
 
-import org.ackmark.wal.directory.BoundedMark;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.directory.BoundedMark;
 import org.ackmark.wal.directory.ReplicaDirectory;
 import org.ackmark.wal.directory.UnfinishedCopy;
 import org.ackmark.wal.io.Disk;

@@ -1,11 +1,11 @@
 package org.ackmark.wal.store;
 
-import org.ackmark.wal.directory.BoundedMark;
-import org.ackmark.wal.directory.ReplicaDirectory;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.wal.Wal;
+import org.ackmark.wal.directory.BoundedMark;
+import org.ackmark.wal.directory.ReplicaDirectory;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.thread.Joining;
 import org.ackmark.wal.thread.Uninterrupted;

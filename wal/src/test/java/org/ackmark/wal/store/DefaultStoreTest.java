@@ -1,8 +1,5 @@
 package org.ackmark.wal.store;
 
-import org.ackmark.wal.directory.BoundedMark;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,6 +13,7 @@ import org.ackmark.wal.ForwardingWal;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.directory.BoundedMark;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.ForwardingDisk;
@@ -27,6 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The default options bound the log, but not at the cost of a history that others have kept. */
 @Timeout(60)
@@ -115,7 +115,8 @@ class DefaultStoreTest {
     String message = keeping.housekeepingFailure().orElseThrow().getMessage();
     assertTrue(message.contains("StoreOptions.MANUAL"), message);
 
-    assertEquals(RECORDS_UNTIL_DUE + 2, openedAndClosed(machine, StoreOptions.BOUNDED).snapshotLsn());
+    assertEquals(
+        RECORDS_UNTIL_DUE + 2, openedAndClosed(machine, StoreOptions.BOUNDED).snapshotLsn());
     assertTrue(BoundedMark.isIn(machine.disk()), "the default options go on from here");
   }
 
