@@ -49,7 +49,12 @@ final class Reads {
 
   private void requireFrom(long fromLsn) {
     if (fromLsn < own.firstLsn()) {
-      throw new IllegalArgumentException("fromLsn=" + fromLsn + " firstLsn=" + own.firstLsn());
+      throw new IllegalArgumentException(
+          "fromLsn="
+              + fromLsn
+              + " firstLsn="
+              + own.firstLsn()
+              + ": earlier records have been deleted");
     }
   }
 

@@ -64,7 +64,10 @@ public final class RegisterReplica implements Service {
     LocalCopy copy = new LocalCopy(store);
     Identity identity = Stages.await(copy.identified());
     if (identity.generation() > 0 && !identity.isBehind()) {
-      throw new IllegalArgumentException("store=" + store + " is not known to have lost anything");
+      throw new IllegalArgumentException(
+          "store="
+              + store
+              + " has been filled already, or was never lost; accept a loss only on an empty one");
     }
     Stages.await(copy.changed(Identity::acceptingLoss));
   }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.MessageTooLargeException;
 import org.ackmark.quorum.net.NodeId;
@@ -221,9 +220,16 @@ final class Round<A extends Message> {
   }
 
   private String absences() {
-    return means.members().problems().entrySet().stream()
-        .map(problem -> "; %s does not count: %s".formatted(problem.getKey(), problem.getValue()))
-        .collect(Collectors.joining());
+    Map<NodeId, String> problems = means.members().problems();
+    StringBuilder text = new StringBuilder();
+    for (NodeId replica : means.options().replicas()) {
+      if (problems.containsKey(replica)) {
+        text.append("; %s does not count: %s".formatted(replica, problems.get(replica)));
+      } else {
+        silence(replica).ifPresent(why -> text.append("; %s: %s".formatted(replica, why)));
+      }
+    }
+    return text.toString();
   }
 
   private void fail(String why) {

@@ -161,7 +161,9 @@ final class Standings {
   private String lack(NodeId node, Identity its) {
     long generation = seatFor(node, its).generation();
     if (generation == Roster.FIRST) {
-      return "it is new, and joins when %s replicas with an identity answer".formatted(majority());
+      return its.acceptsLoss()
+          ? "it replaces a lost directory, and waits for the other replicas"
+          : "it is new, and has not finished joining, which takes a majority of the replicas";
     }
     int needed = sourcesNeeded(node);
     long left = replicas.stream().filter(other -> !isLacking(other)).count();
@@ -216,9 +218,7 @@ final class Standings {
         heard.stream()
             .filter(node -> identity(node).filter(its -> mismatch(node, its).isEmpty()).isPresent())
             .toList();
-    boolean inDoubt =
-        roster.isEmpty() && identities.values().stream().anyMatch(its -> !its.roster().isEmpty());
-    if (usable.size() < majority() || inDoubt) {
+    if (usable.size() < majority() || (roster.isEmpty() && !mayFound(heard))) {
       return;
     }
     for (NodeId node : usable) { // first these, because they change what the empty ones need
@@ -232,6 +232,13 @@ final class Standings {
         give(node);
       }
     }
+  }
+
+  /** A directory that accepts a loss replaces another, so a silent replica may have the set. */
+  private boolean mayFound(Collection<NodeId> heard) {
+    boolean all = heard.size() == quorum.n();
+    return identities.values().stream()
+        .allMatch(its -> its.roster().isEmpty() && (all || !its.acceptsLoss()));
   }
 
   private void give(NodeId node) {

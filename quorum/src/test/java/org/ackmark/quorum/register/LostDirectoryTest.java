@@ -198,15 +198,19 @@ class LostDirectoryTest {
     assertRefused(store, "see RegisterReplica.acceptLoss");
     assertThrows(
         IllegalArgumentException.class, () -> RegisterReplica.acceptLoss(cities.store(ATHENS)));
-    SimDisk prepared = new SimDisk("prepared");
-    try (LogStore replacement = open(prepared)) {
-      RegisterReplica.acceptLoss(replacement);
-    }
-    cities.exchange(CYRENE, prepared);
+    cities.exchange(CYRENE, acceptingLoss());
     use(store);
     assertEquals(Map.of(), cities.await(store.checkReplicas()));
     assertEquals("value", cities.copy(BYZANTIUM, "title"));
     assertFalse(cities.identity(CYRENE).orElseThrow().acceptsLoss());
+  }
+
+  private static SimDisk acceptingLoss() throws IOException, InterruptedException {
+    SimDisk prepared = new SimDisk("prepared");
+    try (LogStore replacement = open(prepared)) {
+      RegisterReplica.acceptLoss(replacement);
+    }
+    return prepared;
   }
 
   private static LogStore open(SimDisk disk) throws IOException {
@@ -293,6 +297,18 @@ class LostDirectoryTest {
     RegisterStore store = cities.newcomer(BOB, ABD);
     cities.cluster.network().slow(ATHENS, BOB, Duration.ofMillis(400).toNanos());
     assertRefused(store, "it has lost its directory");
+  }
+
+  @Test
+  void shouldNotFoundANewSetFromReplacementsWhileTheSurvivorIsDown() throws Exception {
+    writeWithoutCyrene("value");
+    cities.node(ATHENS).crash(CrashClass.POWER);
+    empty(BYZANTIUM);
+    cities.exchange(CYRENE, acceptingLoss());
+    RegisterStore store = cities.newcomer(BOB, ABD);
+    assertRefused(store, "athens does not count: it has not answered yet");
+    cities.node(ATHENS).start();
+    assertEquals("value", cities.get(store, "title"));
   }
 
   @Test

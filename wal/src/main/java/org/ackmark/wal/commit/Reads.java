@@ -58,7 +58,11 @@ final class Reads {
   private void requireFrom(long fromLsn) {
     if (fromLsn < truncations.firstLsn()) {
       throw new IllegalArgumentException(
-          "fromLsn=" + fromLsn + " firstLsn=" + truncations.firstLsn());
+          "fromLsn="
+              + fromLsn
+              + " firstLsn="
+              + truncations.firstLsn()
+              + ": earlier records have been deleted");
     }
   }
 
