@@ -95,11 +95,11 @@ class AcknowledgedWritesIT {
     int none = 0;
     for (long reachedBytes : new long[] {0, 1, 100, 512, 513, 1500, 2048, 2400}) {
       Machine machine = machine(kind.variant());
-      try (LogStore store = machine.open()) {
-        awaitNextSegment(machine);
-        machine.simDisk().faults().shortWrite(1, reachedBytes);
-        assertThrows(IOException.class, () -> store.write(batch()));
-      }
+      LogStore store = machine.open();
+      awaitNextSegment(machine);
+      machine.simDisk().faults().shortWrite(1, reachedBytes);
+      assertThrows(IOException.class, () -> store.write(batch()));
+      assertThrows(IOException.class, store::close);
       for (CrashClass crash : CrashClass.values()) {
         SimDisk found = machine.simDisk().crash(crash, seed + reachedBytes);
         int present = present(found, machine.opener());
