@@ -114,7 +114,6 @@ class RegisterUpgradeTest {
 
   @Test
   void shouldNotTrustAReplicaForEverThatHadNoIdentityWhenItWasLastAsked() {
-    cities.put(store, "title", "old");
     cities.cluster.runFor(Duration.ofSeconds(3));
     THREE.forEach(this::upgrade);
     RegisterStore writer = cities.client(BOB, ABD);
