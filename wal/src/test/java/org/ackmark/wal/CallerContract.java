@@ -179,7 +179,12 @@ public abstract class CallerContract extends LogFixture {
     wal.await(lsn, Level.WRITTEN, (AckListener.Brief) (_, _) -> outcome.complete(attempt(call)));
 
     Exception refusal = outcome.get(Harness.STUCK_SECONDS, TimeUnit.SECONDS);
-    assertTrue(refusal == null || refusal instanceof IllegalStateException, () -> "" + refusal);
+    // A thread that may not block can't wait for the record's sync, and close must say so.
+    boolean closedEarly =
+        call == Call.CLOSE && !listenersMayBlock() && refusal instanceof IOException;
+    assertTrue(
+        refusal == null || refusal instanceof IllegalStateException || closedEarly,
+        () -> "" + refusal);
     requireWorking(call == Call.CLOSE);
   }
 
