@@ -138,14 +138,16 @@ class MutantIT {
   @EnumSource(Mutant.class)
   void shouldBeCaughtByASeedThatTheCorrectProtocolPasses(Mutant mutant) {
     Setup setup = setup(mutant);
+    // Other clients would write over what a crash has left, before its client is back.
+    int clients = mutant == Mutant.INCARNATION_NOT_PERSISTED ? 1 : 3;
     long caughtBy =
         LongStream.rangeClosed(1, SEEDS)
-            .filter(seed -> Schedule.run(setup, seed).violates())
+            .filter(seed -> Schedule.run(setup, seed, clients).violates())
             .findFirst()
             .orElse(0);
     System.out.println(mutant + " caught by seed=" + caughtBy);
     assertTrue(caughtBy > 0, mutant + " survived " + SEEDS + " schedules");
     Setup correct = Setup.of(Setup.three()).suffering(setup);
-    assertFalse(Schedule.run(correct, caughtBy).violates(), "seed=" + caughtBy);
+    assertFalse(Schedule.run(correct, caughtBy, clients).violates(), "seed=" + caughtBy);
   }
 }

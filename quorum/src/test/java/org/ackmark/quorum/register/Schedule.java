@@ -44,6 +44,7 @@ final class Schedule {
   private static final long LATEST_NS = 10_000_000;
 
   private final Setup setup;
+  private final List<NodeId> clients;
   private final RegisterOptions options;
   private final SplittableRandom random;
   private final SimCluster cluster;
@@ -55,7 +56,8 @@ final class Schedule {
   private int begun;
   private long written;
 
-  private Schedule(Setup setup, long seed) {
+  private Schedule(Setup setup, long seed, int clients) {
+    this.clients = CLIENTS.subList(0, clients);
     this.setup = setup;
     this.options = setup.options().apply(seed);
     this.random = new SplittableRandom(seed);
@@ -132,7 +134,11 @@ final class Schedule {
   }
 
   static Result run(Setup setup, long seed) {
-    Schedule schedule = new Schedule(setup, seed);
+    return run(setup, seed, CLIENTS.size());
+  }
+
+  static Result run(Setup setup, long seed, int clients) {
+    Schedule schedule = new Schedule(setup, seed, clients);
     try (schedule.cluster) {
       schedule.build();
       schedule.play();
@@ -154,7 +160,7 @@ final class Schedule {
     if (options.handoff().fallbacks().contains(Setup.THEBES)) {
       cities.withFallback(Setup.THEBES, options.replicas());
     }
-    CLIENTS.forEach(this::client);
+    clients.forEach(this::client);
   }
 
   private void client(NodeId id) {
@@ -193,8 +199,8 @@ final class Schedule {
 
   private void play() {
     List<Lane> lanes = new ArrayList<>();
-    for (int i = 0; i < CLIENTS.size() * LANES; i++) {
-      lanes.add(new Lane(i, CLIENTS.get(i / LANES)));
+    for (int i = 0; i < clients.size() * LANES; i++) {
+      lanes.add(new Lane(i, clients.get(i / LANES)));
     }
     plan.start();
     losses.start();
