@@ -27,7 +27,7 @@ final class ReplicaProcess implements AutoCloseable {
     List<String> command =
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "@" + Path.of("..", "jvm.options"),
+            "@" + Path.of("..", "..", "jvm.options"),
             "-Xmx256m",
             "-XX:TieredStopAtLevel=1",
             "-cp",
