@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -41,7 +42,8 @@ class FileSystemDifferencesIT {
           MountedFileSystem.mount(device.path(), work.resolve("m"), FileSystemType.BTRFS, "")) {
         Path log = volume.folder().resolve("log");
         long committed;
-        try (Wal wal = Wal.open(log, options)) {
+        Wal wal = Wal.open(log, options);
+        try (Closeable _ = () -> assertThrows(WalFailedException.class, wal::close)) {
           committed = commit(wal);
           fill(volume.folder().resolve("filler"));
           WalFailedException failed =
@@ -62,8 +64,8 @@ class FileSystemDifferencesIT {
           committed = Math.max(committed, wal.durableLsn());
         }
         Files.delete(volume.folder().resolve("filler"));
-        try (Wal wal = Wal.open(log, options)) {
-          assertTrue(wal.appendedLsn() >= committed);
+        try (Wal reopened = Wal.open(log, options)) {
+          assertTrue(reopened.appendedLsn() >= committed);
         }
       }
     }
