@@ -1,5 +1,6 @@
 package org.ackmark.bench.replicas.node;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -240,12 +241,18 @@ final class NodeSession implements Service, AutoCloseable {
     return new ControlMessage.Done();
   }
 
+  /** A log that has filled the disk fails to close, and its files must go all the more. */
   private ControlMessage end() throws IOException {
-    closePart();
+    try (Closeable _ = this::deleteFiles) {
+      closePart();
+    }
+    return new ControlMessage.Done();
+  }
+
+  private void deleteFiles() throws IOException {
     DirectoryTrees.delete(folder);
     DirectoryTrees.delete(beside());
     failure = null;
-    return new ControlMessage.Done();
   }
 
   private void closePart() throws IOException {
