@@ -3,7 +3,6 @@ package org.ackmark.bench.floor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.command.TypedOptions;
@@ -37,7 +36,6 @@ final class PairedOptions {
       description =
           "Compare this log variant with raw writes and syncs (the floor). The two are measured"
               + " alternately.")
-  @Formerly("--against")
   private Variant variant;
 
   @Option(
@@ -68,7 +66,6 @@ final class PairedOptions {
       paramLabel = "SIZE",
       defaultValue = "1KiB",
       description = "With --variant: size of a record (default: ${DEFAULT-VALUE}).")
-  @Formerly("--record")
   private String record;
 
   @Option(

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.OpenLoadOptions;
 import org.ackmark.bench.command.RecordingCommand;
 import org.ackmark.bench.command.ReplicationOptions;
@@ -114,7 +113,6 @@ public final class LoadCommand extends RecordingCommand {
           "Measure each rate for this long, in each block (default: 5s, or 1s without --rate;"
               + " longer if a p99 needs it).")
   @Within(min = "100ms", max = "24h")
-  @Formerly("--duration")
   private long duration;
 
   @Option(

@@ -2,7 +2,6 @@ package org.ackmark.bench.tune;
 
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.LoopbackOption;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.PlacementOptions;
@@ -32,7 +31,6 @@ final class QuorumOptions {
               + " also sets a read quorum. Each gets a verdict. The tuner chooses the safest that"
               + " meets the objective, and whether replicas must receive, write or sync a record"
               + " before acknowledging it.")
-  @Formerly("--replicas")
   private List<String> quorums;
 
   @Option(

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.ackmark.bench.command.CrashesOption;
 import org.ackmark.bench.command.DoctorStrictness;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.OpenLoadOptions;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.RecordingCommand;
@@ -131,7 +130,6 @@ public final class TuneCommand extends RecordingCommand {
           "Time limit for the whole command, which ends early if the result is clear (default:"
               + " ${DEFAULT-VALUE}).")
   @Within(min = "1s", max = "24h")
-  @Formerly("--budget")
   private long budget;
 
   @Option(
