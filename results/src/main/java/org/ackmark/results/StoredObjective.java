@@ -47,6 +47,11 @@ public record StoredObjective(SequencedMap<String, Double> limitsNs) {
             it -> load.metrics().getOrDefault(metric(it.getKey()), Double.NaN) < it.getValue());
   }
 
+  /** Returns the lowest of its limits; {@link Long#MAX_VALUE} without an objective. */
+  public long lowestLimitNs() {
+    return limitsNs.values().stream().mapToLong(Math::round).min().orElse(Long.MAX_VALUE);
+  }
+
   /** Returns the statistic that charts show: the p99, unless only others are limited. */
   public String statistic() {
     return limitsNs.isEmpty() || limitsNs.containsKey(P99) ? P99 : limitsNs.firstEntry().getKey();

@@ -19,7 +19,9 @@ import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.TypedCommand;
 import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.report.Printout;
 import org.ackmark.results.report.Report;
+import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Shell;
 import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Mixin;
@@ -219,6 +221,18 @@ public abstract class RecordingCommand extends ResultCommand {
         now.typed().ignore("the run was started without it", name);
       }
     }
+  }
+
+  /**
+   * Returns the text of a run that has ended. It is read back from the run's files, so that {@code
+   * ackmark report} can't print anything else.
+   */
+  protected final String stored(Path results, List<Observation> observations) {
+    Document text =
+        observations.isEmpty()
+            ? new Document().paragraph("Nothing was measured.")
+            : Printout.read(results, verbose).document();
+    return text.render(terminal.style());
   }
 
   /**

@@ -127,7 +127,7 @@ public final class LoadCommand extends RecordingCommand {
     LoadPlan plan = asked().plan();
     LoadSession load = new LoadSession(plan);
     if (dryRun) {
-      print(json ? LoadJson.dryRun(plan) : LoadText.dryRun(plan));
+      print(json ? LoadJson.dryRun(plan) : PlanText.dryRun(plan));
       return dryRunVerdict(plan.session(), load);
     }
     requireOpening(plan.subjects().stream().flatMap(each -> each.provider().stream()).toList());
@@ -196,10 +196,7 @@ public final class LoadCommand extends RecordingCommand {
   }
 
   private ExitCode ended(LoadOutcome outcome) {
-    print(
-        json
-            ? LoadJson.text(outcome)
-            : LoadText.document(outcome, verbose).render(terminal.style()));
+    print(json ? LoadJson.text(outcome) : stored(outcome.results(), outcome.observations()));
     printWhere(outcome.results(), outcome.status(), NAME);
     return report(outcome.results(), outcome.observations(), code(outcome));
   }
@@ -209,7 +206,7 @@ public final class LoadCommand extends RecordingCommand {
         && !CountedSyncs.violations(outcome.observations()).isEmpty()) {
       return ExitCode.DATA_LOST;
     }
-    if (outcome.status() != RunStatus.COMPLETE || outcome.missedGivenRate()) {
+    if (outcome.status() != RunStatus.COMPLETE || outcome.answer().missedGivenRate()) {
       return outcome.status() == RunStatus.INTERRUPTED ? ExitCode.INTERRUPTED : ExitCode.FAILED;
     }
     return ExitCode.of(outcome.objective());

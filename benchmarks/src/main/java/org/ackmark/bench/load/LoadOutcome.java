@@ -7,12 +7,10 @@ import java.util.stream.Stream;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Observation;
-import org.ackmark.results.Quantities;
 import org.ackmark.results.RunStatus;
-import org.ackmark.results.Terms;
 import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.answer.LoadAnswer;
 import org.ackmark.results.answer.LoadCurve;
-import org.ackmark.results.summary.Sharing;
 import org.ackmark.results.tradeoff.LoadNames;
 
 /**
@@ -29,27 +27,8 @@ record LoadOutcome(
     List<Observation> observations,
     List<BackgroundComparison> background) {
 
-  /** Returns whether a log missed a given rate, for a reason other than sharing this machine. */
-  boolean missedGivenRate() {
-    return missedGivenRates().anyMatch(trial -> trial.missedBySharing(plan.slo()).isEmpty());
-  }
-
-  private Stream<RateTrial> missedGivenRates() {
-    return variants.stream().filter(_ -> !plan.needsCapacity()).flatMap(VariantOutcome::missed);
-  }
-
-  /** Says that a given rate was missed by replicas that share this machine; empty if none was. */
-  Optional<String> sharedMiss() {
-    return missedGivenRates()
-        .flatMap(trial ->
-            trial.missedBySharing(plan.slo()).stream()
-                .map(shared ->
-                    "%s at %s/s: %s."
-                        .formatted(
-                            Terms.INCONCLUSIVE,
-                            Quantities.number(trial.ratePerSecond()),
-                            Sharing.excuse(shared))))
-        .findFirst();
+  LoadAnswer answer() {
+    return new LoadAnswer(names(), objectives(), observations);
   }
 
   List<Objective> objectives() {
@@ -57,11 +36,11 @@ record LoadOutcome(
     return variants.stream().flatMap(it -> it.objective(name(it), sizes).stream()).toList();
   }
 
-  String name(VariantOutcome variant) {
+  private String name(VariantOutcome variant) {
     return plan.name(variant.subject(), variant.recordBytes());
   }
 
-  LoadNames names() {
+  private LoadNames names() {
     return LoadNames.of(plan.names().profile(), observations);
   }
 
@@ -78,7 +57,8 @@ record LoadOutcome(
         plan.slo().isEmpty()
             ? !variants.isEmpty() && !BackgroundComparison.anyInconclusive(background)
             : variants.size() == plan.rows();
-    Outcome ofRest = allTried && sharedMiss().isEmpty() ? Outcome.MET : Outcome.INCONCLUSIVE;
+    Outcome ofRest =
+        allTried && answer().sharedMiss().isEmpty() ? Outcome.MET : Outcome.INCONCLUSIVE;
     return Outcome.ofAll(
         Stream.concat(Stream.of(ofRest), objectives().stream().map(Objective::outcome)));
   }

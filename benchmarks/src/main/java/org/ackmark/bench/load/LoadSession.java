@@ -63,7 +63,7 @@ public final class LoadSession extends RateExperiment {
 
   @Override
   public List<String> announcement() {
-    return LoadText.announcement(plan).lines().toList();
+    return PlanText.announcement(plan).lines().toList();
   }
 
   @Override

@@ -106,7 +106,7 @@ public final class RateObserver implements AutoCloseable {
       return OptionalLong.empty();
     }
     long capacity = Math.max(1, Math.round(estimate.achievedPerSecond()));
-    progress.note(LoadText.capacity(plan, title(subject), capacity));
+    progress.note(PlanText.capacity(plan, title(subject), capacity));
     return OptionalLong.of(capacity);
   }
 

@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
@@ -16,7 +15,6 @@ import org.ackmark.results.HostUse;
 import org.ackmark.results.Objective;
 import org.ackmark.results.Objective.Outcome;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.Status;
 import org.ackmark.results.summary.Sharing;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.results.verdict.Evidence;
@@ -261,11 +259,6 @@ record VariantOutcome(
         .flatMap(trial -> trial.missedBySharing(slo).stream())
         .findFirst()
         .map(Sharing::excuse);
-  }
-
-  /** Returns the trials that missed their rate. */
-  Stream<RateTrial> missed() {
-    return trials.stream().filter(trial -> trial.observation().status() == Status.MISSED);
   }
 
   /** Returns the trials that passed at the found rate. */

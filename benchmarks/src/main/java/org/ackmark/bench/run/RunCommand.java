@@ -26,10 +26,8 @@ import org.ackmark.results.crash.Losses;
 import org.ackmark.results.environment.Fingerprint;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
-import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Shell;
-import org.ackmark.results.tradeoff.LoadNames;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Command;
@@ -254,11 +252,8 @@ public class RunCommand extends RunOptions {
         plan.session(),
         new LoadSession(plan),
         recorded -> {
-          LoadNames names = LoadNames.of(recorded.run().profile(), recorded.observations());
-          notes()
-              .print(
-                  OpenLoadTable.document(names, recorded.observations()).render(terminal.style()));
           Path results = recorded.results().path();
+          notes().print(stored(results, recorded.observations()));
           boolean stopped = recorded.run().status() == RunStatus.INTERRUPTED;
           String state =
               stopped ? "Interrupted, and can't be resumed; results so far: " : "Results: ";

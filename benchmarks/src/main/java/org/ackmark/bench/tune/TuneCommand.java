@@ -39,7 +39,6 @@ import org.ackmark.results.crash.LossBound;
 import org.ackmark.results.json.JsonText;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.tune.TuneResult;
-import org.ackmark.results.tune.TuneText;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
@@ -289,8 +288,6 @@ public final class TuneCommand extends RecordingCommand {
     RunStatus status = recorded.run().status();
     Optional<Path> tunedFile = found.flatMap(_ -> TunedFile.in(results));
     Optional<Path> unverified = found.flatMap(_ -> TunedFile.unverifiedIn(results));
-    List<BackgroundComparison> beside =
-        BackgroundComparison.in(recorded.observations(), recorded.results().findings());
     if (json) {
       Map<String, Object> tree = new LinkedHashMap<>();
       tree.put("status", status);
@@ -301,18 +298,20 @@ public final class TuneCommand extends RecordingCommand {
       if (!sizes.isEmpty()) {
         tree.put("sizes", sizes.getFirst().rows());
       }
+      List<BackgroundComparison> beside =
+          BackgroundComparison.in(recorded.observations(), recorded.results().findings());
       if (!beside.isEmpty()) {
         tree.put("background", beside);
       }
       print(JsonText.pretty(tree));
     } else {
-      Document text =
-          found.map(verbose ? TuneText::document : TuneText::brief).orElseGet(Document::new);
+      print(stored(results, recorded.observations()));
+      Document text = SizeLatencies.document(sizes);
       tunedFile.ifPresent(file ->
           text.apart(
               UsageText.of(recorded.run(), found.orElseThrow(), file, terminal.words(), terms)));
-      text.add(SizeLatencies.document(sizes)).add(BackgroundComparison.document(beside));
-      print(text.render(terminal.style()));
+      String usage = text.render(terminal.style()).strip();
+      print(usage.isEmpty() ? "" : "\n" + usage + "\n");
     }
     tunedFile.ifPresent(file -> notes().println("Setting: " + file));
     unverified.ifPresent(file -> notes().println("Best setting, unverified: " + file));

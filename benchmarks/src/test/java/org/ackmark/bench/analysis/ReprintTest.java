@@ -15,6 +15,7 @@ import java.util.List;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.Metric;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.report.Printout;
 import org.ackmark.results.text.Document;
@@ -70,6 +71,27 @@ class ReprintTest {
     // What the command says about its files is not reprinted: a run may have been moved since.
     String aboutFiles = "(?m)^\\w+: RUN.*\n|\nConfigure (?s:.*)--tuned RUN/tuned.yaml\n";
     assertTrue(text.startsWith(ending.replaceAll(aboutFiles, "")), text);
+  }
+
+  @Test
+  void shouldNotExportTheBlocksOfALoadInPlaceOfItsTable() throws IOException {
+    Path run = copy("load", "twice");
+    Path file = run.resolve(RunDirectory.OBSERVATIONS);
+    String once = Files.readString(file);
+    Files.writeString(file, once + once.replace("\"block\":", "\"block\":1"));
+    List<List<String>> csv =
+        printed("export", run.toString(), "--format", "csv")
+            .lines()
+            .map(line -> List.of(line.split(",")))
+            .toList();
+    int rate = csv.getFirst().indexOf("offeredPerSecond");
+    assertEquals(List.of("1000", "2000"), csv.stream().skip(1).map(it -> it.get(rate)).toList());
+    int p99 = csv.getFirst().indexOf("clientP99Ns");
+    assertEquals(
+        Metric.RESPONSE_P99_NS
+            .of(RunDirectory.open(run).observations().all().getFirst())
+            .orElseThrow(),
+        Double.parseDouble(csv.get(1).get(p99)));
   }
 
   @Test

@@ -65,8 +65,11 @@ class LoadCommandIT {
     try (DiskFolder folder = new DiskFolder()) {
       Invocation invocation =
           load(folder, "--rate", "300/s", "--processes", "3", "--quorum", "3/2/2", "--json");
-      assertTrue(invocation.code() == 0 || invocation.code() == 5, invocation.err()); // 5: missed
       JsonNode tree = new JsonMapper().readTree(invocation.out());
+      // A busy machine may miss the rate, which is inconclusive if sharing it explains the miss.
+      boolean missed = tree.at("/observations/0/status").asString().equals("missed");
+      assertTrue(
+          (missed ? List.of(3, 5) : List.of(0)).contains(invocation.code()), invocation::err);
       JsonNode variant = tree.get("variants").get(0);
       assertEquals("log-3-2-2-synced-processes", variant.get("replication").stringValue());
       JsonNode observation = tree.get("observations").get(0);

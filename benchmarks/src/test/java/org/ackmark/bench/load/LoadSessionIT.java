@@ -34,11 +34,13 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.answer.LoadAnswer;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.latency.HistogramFiles;
 import org.ackmark.results.latency.LatencyInterval;
 import org.ackmark.results.latency.Timing;
+import org.ackmark.results.report.Printout;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Tag;
@@ -107,7 +109,7 @@ class LoadSessionIT {
       String table = ResultTable.of(outcome.observations()).render(TableStyle.plain());
       assertTrue(table.contains("2 of 3  written") && table.contains("2 of 3  synced"), table);
       assertTrue(table.contains("ratePerSecond " + RATE), table);
-      String text = LoadText.document(outcome, false).render(TableStyle.plain().ascii());
+      String text = Printout.read(out, false).document().render(TableStyle.plain().ascii());
       assertTrue(text.contains("group 2 of 3 synced: survives power loss"), text);
       assertTrue(
           text.contains("group 2 of 3 written meets the response time objective max<1h"), text);
@@ -200,8 +202,9 @@ class LoadSessionIT {
       assertEquals(kept, outcome.observations().getFirst());
       assertEquals(List.of(300L, 500L), rates(outcome));
       assertEquals(outcome.observations(), results.observations().all());
-      String text = LoadText.document(outcome, false).render(TableStyle.plain());
-      assertTrue(text.contains("group 300/s") && text.contains("group 500/s"), text);
+      assertEquals(
+          outcome.answer().sentences(),
+          LoadAnswer.of(results.run(), results.observations().all()).sentences());
     }
   }
 
@@ -259,7 +262,7 @@ class LoadSessionIT {
       assertEquals(all.get(0).point().params(), all.get(1).point().params());
       double warmUpMs = all.get(1).metrics().get("warmUpNs") / MS;
       assertTrue(warmUpMs < 120_000, "the last sync was timed by another clock: " + warmUpMs);
-      String text = LoadText.document(outcome, false).render(TableStyle.plain());
+      String text = Printout.read(out, false).document().render(TableStyle.plain());
       assertTrue(text.contains("median of 2 blocks") && text.contains("highest rate"), text);
     }
   }
@@ -302,9 +305,8 @@ class LoadSessionIT {
       assertEquals(Status.MISSED, observation.status());
       assertTrue(observation.reason().contains("the final backlog was"), observation.reason());
       assertTrue(observation.metrics().get("recordsGivenUp") > 0);
-      assertTrue(outcome.missedGivenRate());
+      assertTrue(outcome.answer().missedGivenRate());
       assertEquals(Outcome.NOT_MET, outcome.objective(), "a missed rate meets no objective");
-      assertTrue(LoadText.document(outcome, false).render(TableStyle.plain()).contains("  failed"));
     }
   }
 

@@ -36,8 +36,10 @@ import org.ackmark.results.Readings;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.answer.LoadText;
 import org.ackmark.results.summary.DiskUse;
 import org.ackmark.results.text.TableStyle;
+import org.ackmark.results.tradeoff.LossEvidence;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -135,6 +137,10 @@ class LoadTextTest {
         Status.MISSED, trial(rate, inTime - 200, RESPONSE, List.of()).observation().status());
   }
 
+  private String progress(RateTrial trial) {
+    return trial.inWords(plan.slo().orElseThrow(), false);
+  }
+
   private String render(OptionalLong found, RateTrial... trials) {
     return render(120, found, trials);
   }
@@ -151,7 +157,8 @@ class LoadTextTest {
             List.of(group),
             Stream.of(trials).map(RateTrial::observation).toList(),
             List.of());
-    return LoadText.document(outcome, false).render(TableStyle.plain().withWidth(width));
+    return LoadText.document(outcome.answer(), LossEvidence.NONE, Optional.empty(), false)
+        .render(TableStyle.plain().withWidth(width));
   }
 
   @Test
@@ -214,8 +221,9 @@ class LoadTextTest {
 
   @Test
   void shouldSayWhichRatePassesAndAnswerInOneSentence() {
-    String text = render(OptionalLong.of(20_000), trial(20_000, 100_000, RESPONSE, List.of()));
-    assertTrue(text.contains("group 20,000/s  p99 1.41 ms < 2 ms  passed"), text);
+    RateTrial passed = trial(20_000, 100_000, RESPONSE, List.of());
+    assertEquals("p99 1.41 ms < 2 ms  passed", progress(passed));
+    String text = render(OptionalLong.of(20_000), passed);
     assertTrue(
         text.contains("group meets the response time objective p99<2ms at up to 20,000/s here"),
         text);
@@ -237,7 +245,6 @@ class LoadTextTest {
             trial(20_000, 100_000, RESPONSE, List.of()));
     assertTrue(text.startsWith("group meets the response time objective"), text);
     assertTrue(text.indexOf(" 20,000 ") < text.indexOf(" 40,000 "), text);
-    assertTrue(text.indexOf("group 20,000/s") < text.indexOf("group 40,000/s"), text);
   }
 
   @Test
@@ -274,8 +281,9 @@ class LoadTextTest {
 
   @Test
   void shouldMarkAndFailAMissedRate() {
-    String text = render(OptionalLong.empty(), trial(40_000, 150_000, RESPONSE, List.of()));
-    assertTrue(text.contains("group 40,000/s  p99 1.41 ms < 2 ms  missed its rate  failed"), text);
+    RateTrial missed = trial(40_000, 150_000, RESPONSE, List.of());
+    assertEquals("p99 1.41 ms < 2 ms  missed its rate  failed", progress(missed));
+    String text = render(OptionalLong.empty(), missed);
     assertTrue(text.contains("<    40,000      30,000"), text);
     assertTrue(text.contains("< 40,000/s missed its rate: 75.0 %"), text);
     assertTrue(text.contains("group: no tested rate meets p99<2ms."), text);
@@ -305,8 +313,9 @@ class LoadTextTest {
   @Test
   void shouldBeInconclusiveWithTooFewValues() {
     Latency few = new Latency(612_000L, null, null, 700_000L, "p99 needs 1,000");
-    String text = render(OptionalLong.empty(), trial(20_000, 100_000, few, List.of()));
-    assertTrue(text.contains("p99 needs 1,000 values  inconclusive"), text);
+    RateTrial trial = trial(20_000, 100_000, few, List.of());
+    assertEquals("p99 needs 1,000 values  inconclusive", progress(trial));
+    String text = render(OptionalLong.empty(), trial);
     assertTrue(
         text.contains("group: inconclusive whether a rate meets p99<2ms: 1 of 1 rates had"), text);
     assertTrue(text.contains("n/a"), text);

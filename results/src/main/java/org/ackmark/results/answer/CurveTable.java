@@ -2,10 +2,8 @@ package org.ackmark.results.answer;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import org.ackmark.results.Guarantee;
-import org.ackmark.results.Objective;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
@@ -22,10 +20,9 @@ import org.ackmark.results.tradeoff.LoadRanking.Row;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.RowLoss;
 import org.ackmark.results.tradeoff.Survival;
-import org.ackmark.results.verdict.CountedSyncs;
 
 /** Renders a load on a ladder of rates as one table of the p99 by rate and log. Immutable. */
-public final class CurveTable {
+final class CurveTable {
   private static final String MEETS = " ok";
 
   private final LoadNames names;
@@ -36,7 +33,7 @@ public final class CurveTable {
 
   private record Line(boolean isRate, String title, Function<LoadCurve, String> cell) {}
 
-  public CurveTable(LoadNames names, List<Observation> observations, LossEvidence evidence) {
+  CurveTable(LoadNames names, List<Observation> observations, LossEvidence evidence) {
     this.names = names;
     this.observations = observations;
     this.evidence = evidence;
@@ -44,14 +41,9 @@ public final class CurveTable {
     this.objective = StoredObjective.parse(names.profile().path("slo").asString(""));
   }
 
-  /** Returns the answer and the table; with {@code verbose} also all that is known of each rate. */
-  public Document document(List<Objective> objectives, Optional<String> machine, boolean verbose) {
+  /** Returns the table; with {@code verbose} also all that is known of each rate. */
+  Document document(boolean verbose) {
     Document text = new Document();
-    objectives.forEach(it -> text.strong(it.sentence()));
-    LoadCurve.comparison(names, observations).ifPresent(text::strong);
-    CountedSyncs.violations(observations)
-        .forEach((log, why) -> text.warning(log + " is BROKEN: " + why));
-    machine.ifPresent(line -> text.space().paragraph(line));
     if (!curves.isEmpty()) {
       LoadTable all = new LoadTable(steps().stream().flatMap(it -> it.blocks().stream()).toList());
       int blocks =
@@ -67,7 +59,6 @@ public final class CurveTable {
           .add(notes())
           .add(all.setup());
     }
-    text.add(LoadTable.untried(observations));
     return verbose ? text.add(details()) : text;
   }
 

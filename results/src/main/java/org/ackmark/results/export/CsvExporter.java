@@ -21,6 +21,7 @@ final class CsvExporter {
       for (JsonNode row : PlainJson.MAPPER.readTree(JsonText.pretty(result.rows()))) {
         Map<String, Object> cells = new LinkedHashMap<>(Map.of("run", result.name()));
         flatten("", row, cells);
+        result.machine().ifPresent(it -> cells.put("machine", it));
         rows.add(cells);
       }
     }

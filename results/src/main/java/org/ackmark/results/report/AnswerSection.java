@@ -3,10 +3,10 @@ package org.ackmark.results.report;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.results.Objective;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.answer.Answers;
+import org.ackmark.results.answer.LoadAnswer;
 import org.ackmark.results.report.chart.Chart;
 import org.ackmark.results.report.chart.Charts;
 import org.ackmark.results.report.svg.Element;
@@ -96,12 +96,9 @@ final class AnswerSection {
     if (run.tuned().isPresent()) {
       return List.of(new TuneWords(run.tuned().get()).answer());
     }
-    if (run.run().objectives() != null) {
-      return run.run().objectives().stream().map(Objective::sentence).toList();
-    }
     String bounds = run.run().profile().path("slo").asString("");
-    return bounds.isEmpty()
-        ? List.of()
+    return bounds.isEmpty() || run.run().objectives() != null
+        ? LoadAnswer.of(run.run(), run.observations()).verdicts()
         : List.of("The objective was " + bounds + ". The run did not record whether it was met.");
   }
 

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Latency;
@@ -15,6 +17,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.Run;
 import org.ackmark.results.Status;
+import org.ackmark.results.answer.LoadCurve;
 import org.ackmark.results.compare.ComparisonTable;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.LossTable;
@@ -32,8 +35,11 @@ import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.Room;
 import org.ackmark.results.text.Tone;
+import org.ackmark.results.tradeoff.LoadNames;
+import org.ackmark.results.tradeoff.LoadRanking;
 import org.ackmark.results.tradeoff.Tradeoff;
 import org.ackmark.results.tune.TuneText;
+import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.results.watch.WatchResult;
 import org.ackmark.results.watch.WatchText;
 
@@ -42,12 +48,17 @@ import org.ackmark.results.watch.WatchText;
  *
  * @param document what its command said at the end
  * @param rows the rows of its main table, whose JSON has their exact values
+ * @param machine the disk, file system and cores on which the rows were measured
  * @param damage the errors of the damaged files, which the document names and does without
  */
 public record Printout(
-    String name, Document document, List<?> rows, List<ResultsException> damage) {
+    String name,
+    Document document,
+    List<?> rows,
+    Optional<String> machine,
+    List<ResultsException> damage) {
   private Printout(String name, Document document, List<?> rows) {
-    this(name, document, rows, List.of());
+    this(name, document, rows, Optional.empty(), List.of());
   }
 
   private record Row(
@@ -62,19 +73,54 @@ public record Printout(
     }
   }
 
-  /** A load's own latencies are service times, which leave out the wait in a queue. */
+  /**
+   * One log at one rate, with the medians of its blocks.
+   *
+   * @param clientP99Ns the response time, which every table shows as its p99
+   * @param service leaves out the wait in a queue
+   */
   private record LoadRow(
       @JsonUnwrapped Point point,
+      String name,
+      long offeredPerSecond,
+      Double clientP99Ns,
       Status status,
       String reason,
+      int blocks,
+      Long highestPerSecond,
       @JsonUnwrapped Cost cost,
       Map<String, Double> metrics,
       Latency service) {
-    static LoadRow of(Observation it) {
+    static List<LoadRow> of(RunView view) {
+      LoadNames names = LoadNames.of(view.run().profile(), view.observations());
+      Map<Point, Long> highest = new HashMap<>();
+      for (LoadCurve curve : LoadCurve.of(names, view.observations())) {
+        curve.highest().ifPresent(it -> highest.put(LoadNames.withoutRate(it.point()), it.rate()));
+      }
+      return LoadRanking.Row.of(view.observations()).stream()
+          .map(it -> of(it, names, highest.get(LoadNames.withoutRate(it.point()))))
+          .toList();
+    }
+
+    private static LoadRow of(LoadRanking.Row row, LoadNames names, Long highestPerSecond) {
+      Summary summary = row.summary();
       return new LoadRow(
-          it.point(), it.status(), it.reason(), it.cost(), it.metrics(), it.latency());
+          row.point(),
+          names.of(row.point()),
+          row.rate(),
+          row.p99Ns(),
+          summary.mark(),
+          summary.mark() == Status.OK ? null : String.join("; ", summary.reasons()),
+          summary.used(),
+          highestPerSecond,
+          summary.cost(),
+          summary.metrics(),
+          summary.latency());
     }
   }
+
+  /** A setting of {@code tune}, whose p99 has the name that it has in the other tables too. */
+  private record TunedRow(@JsonUnwrapped TunedSetting setting, Long clientP99Ns) {}
 
   /** Returns the warnings of the document, for a format that holds only the rows. */
   public List<String> warnings() {
@@ -153,11 +199,12 @@ public record Printout(
   private static Printout of(String name, RunView view, boolean verbose) {
     RunSections sections = RunSections.of(view);
     Document text = ending(view.run());
-    List<?> rows = view.observations().stream().map(LoadRow::of).toList();
+    List<?> rows = sections.isOffered() ? LoadRow.of(view) : List.of();
     if (view.tuned().isPresent()) {
       text.apart(view.tuned().map(verbose ? TuneText::document : TuneText::brief).get())
           .apart(sections.section(RunSections.Topic.BACKGROUND, verbose));
-      rows = view.tuned().get().settings();
+      rows =
+          view.tuned().get().settings().stream().map(it -> new TunedRow(it, it.p99Ns())).toList();
     } else if (sections.isOffered() && view.run().profileName().equals("tune")) {
       text.paragraph("The search has no answer. Its measurements are in --format csv.");
     } else {
@@ -181,7 +228,7 @@ public record Printout(
     if (!view.gaps().isEmpty()) {
       text.faint("Not read: " + Phrases.first(verbose ? view.gaps().size() : 1, " ", view.gaps()));
     }
-    return new Printout(name, text, rows, view.damage());
+    return new Printout(name, text, rows, sections.machine(), view.damage());
   }
 
   static Document ending(Run run) {

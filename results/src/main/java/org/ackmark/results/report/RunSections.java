@@ -1,19 +1,17 @@
 package org.ackmark.results.report;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Fault;
 import org.ackmark.results.Labelled;
-import org.ackmark.results.Objective;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Run;
 import org.ackmark.results.answer.Answers;
 import org.ackmark.results.answer.BackgroundComparison;
-import org.ackmark.results.answer.CurveTable;
-import org.ackmark.results.answer.LoadCurve;
+import org.ackmark.results.answer.LoadAnswer;
+import org.ackmark.results.answer.LoadText;
 import org.ackmark.results.answer.OverriddenSettings;
 import org.ackmark.results.answer.SizeLatencies;
 import org.ackmark.results.answer.StoreComparison;
@@ -21,13 +19,10 @@ import org.ackmark.results.answer.StoreRace;
 import org.ackmark.results.answer.ThirdPartyComparison;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.sweep.Sweep;
-import org.ackmark.results.table.LoadTable;
 import org.ackmark.results.table.MachineLine;
-import org.ackmark.results.table.OpenLoadTable;
 import org.ackmark.results.table.ResultTable;
 import org.ackmark.results.table.WorkingVariants;
 import org.ackmark.results.text.Document;
-import org.ackmark.results.tradeoff.LoadNames;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.PooledTails;
 import org.ackmark.results.tradeoff.Tradeoffs;
@@ -128,7 +123,11 @@ public record RunSections(
       case RIVALS -> rivals().document();
       case STORES -> StoreRace.of(tradeoffs).document();
       case ENGINES -> StoreComparison.of(tradeoffs).document();
-      case SIZES -> SizeLatencies.document(SizeLatencies.in(observations));
+      case SIZES ->
+          SizeLatencies.document(
+              isOffered() && !verbose
+                  ? LoadAnswer.of(run, observations).sizes()
+                  : SizeLatencies.in(observations));
       case BACKGROUND -> BackgroundComparison.document(background());
       case FINDINGS -> findings();
       case ANSWERS -> answers.document(verbose);
@@ -136,15 +135,8 @@ public record RunSections(
   }
 
   private Document tables(boolean verbose) {
-    if (isOffered()) { // the command run offers a load only after a race
-      LoadNames names = LoadNames.of(run.profile(), observations);
-      if (names.hasLadder()) {
-        List<Objective> objectives = Objects.requireNonNullElse(run.objectives(), List.of());
-        return new CurveTable(names, observations, evidence).document(objectives, machine, verbose);
-      }
-      return run.command().indexOf("run") == 0
-          ? OpenLoadTable.document(names, observations)
-          : LoadTable.of(run, observations, LoadCurve.comparison(names, observations), machine);
+    if (isOffered()) {
+      return LoadText.document(LoadAnswer.of(run, observations), evidence, machine, verbose);
     }
     return verbose || !isRace()
         ? new ResultTable(tradeoffs, sweep(), !verbose).document()

@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Breakdown;
 import org.ackmark.results.Metric;
@@ -15,7 +13,6 @@ import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
-import org.ackmark.results.Run;
 import org.ackmark.results.Status;
 import org.ackmark.results.ThreadKind;
 import org.ackmark.results.crash.MeasuredLoad;
@@ -23,8 +20,6 @@ import org.ackmark.results.summary.Groups;
 import org.ackmark.results.summary.HostBottleneck;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
-import org.ackmark.results.tradeoff.LoadNames;
-import org.ackmark.results.tradeoff.LoadRanking;
 import org.ackmark.results.verdict.CountedSyncs;
 
 /** The response times of one log at each offered rate, with their remarks and bottlenecks. */
@@ -36,55 +31,14 @@ public record LoadTable(List<Observation> trials) {
     trials = trials.stream().sorted(Comparator.comparingLong(LoadTable::rate)).toList();
   }
 
-  /** Returns the answer and the tables of a load. Comparisons with background I/O are left out. */
-  public static Document of(
-      Run run,
-      List<Observation> observations,
-      Optional<String> comparison,
-      Optional<String> machine) {
-    String place =
-        run.profile().path(BackgroundPlace.PLACE).asString(BackgroundPlace.ALONE.label());
-    List<Observation> trials =
-        observations.stream()
-            .filter(it -> rate(it) > 0 && BackgroundPlace.of(it.point()).label().equals(place))
-            .toList();
-    Document text = new Document();
-    LoadNames names = LoadNames.of(run.profile(), observations);
-    Stream.ofNullable(run.objectives())
-        .flatMap(List::stream)
-        .forEach(it -> text.strong(it.sentence()));
-    comparison.ifPresent(text::strong);
-    machine.ifPresent(line -> text.space().paragraph(line));
-    if (LoadRanking.appliesTo(names)) {
-      text.add(OpenLoadTable.document(names, trials));
-    } else {
-      for (List<Observation> all :
-          Groups.by(trials, it -> LoadNames.withoutRate(it.point())).values()) {
-        LoadTable table = new LoadTable(all);
-        text.space()
-            .heading(names.of(all.getFirst().point()) + " " + table.promise())
-            .add(table.figures())
-            .add(table.remarks())
-            .add(table.bottlenecks());
-      }
-    }
-    text.apart(untried(observations)).space();
-    if (CountedSyncs.violations(trials).isEmpty()) { // else a heading says it
-      CountedSyncs.violations(observations)
-          .forEach((log, why) -> text.warning(log + " is BROKEN: " + why));
-    }
-    return text;
-  }
-
-  /** Returns why no rate was tried with some logs. */
-  public static Document untried(List<Observation> observations) {
-    Document text = new Document();
-    observations.stream()
-        .filter(it -> rate(it) == 0)
-        .forEach(it ->
-            text.warning(
-                it.point().variantWithQuorum() + " " + it.status().label() + ": " + it.why()));
-    return text;
+  /** Returns the table with its notes, under a heading that calls the log by this name. */
+  public Document document(String name) {
+    return new Document()
+        .space()
+        .heading(name + " " + promise())
+        .add(figures())
+        .add(remarks())
+        .add(bottlenecks());
   }
 
   static long rate(Observation trial) {
@@ -146,7 +100,7 @@ public record LoadTable(List<Observation> trials) {
   }
 
   /** Returns the workload, a row for each rate, and the hosts at the highest. */
-  public Document figures() {
+  private Document figures() {
     Point point = trials.getFirst().point();
     Document text = workload();
     text.table(
@@ -223,7 +177,7 @@ public record LoadTable(List<Observation> trials) {
   }
 
   /** Returns the notes on the rows, each after the mark of the row that it explains. */
-  public Document remarks() {
+  private Document remarks() {
     Document text = new Document().space().add(setup());
     for (Observation trial : trials) {
       oddities(trial).forEach(oddity -> text.beside("  ", perSecond(trial) + ": " + oddity));

@@ -19,8 +19,7 @@ class CurveTableTest {
   private final LoadRun run = new LoadRun(3, List.of());
 
   private List<String> lines(boolean verbose) {
-    return new CurveTable(run.names(), run.observations, LossEvidence.NONE)
-        .document(List.of(), Optional.empty(), verbose)
+    return LoadText.document(run.answer(), LossEvidence.NONE, Optional.empty(), verbose)
         .lines(TableStyle.plain().withWidth(80));
   }
 

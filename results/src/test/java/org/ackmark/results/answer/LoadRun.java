@@ -72,6 +72,10 @@ public final class LoadRun {
     return LoadNames.of(new JsonMapper().valueToTree(plan), observations);
   }
 
+  LoadAnswer answer() {
+    return new LoadAnswer(names(), List.of(), observations);
+  }
+
   String sentence() {
     return LoadCurve.comparison(names(), observations).orElseThrow();
   }

@@ -1,0 +1,49 @@
+package org.ackmark.results.answer;
+
+import java.util.List;
+import java.util.Optional;
+import org.ackmark.results.Observation;
+import org.ackmark.results.summary.Groups;
+import org.ackmark.results.table.LoadTable;
+import org.ackmark.results.table.OpenLoadTable;
+import org.ackmark.results.text.Document;
+import org.ackmark.results.tradeoff.LoadNames;
+import org.ackmark.results.tradeoff.LoadRanking;
+import org.ackmark.results.tradeoff.LossEvidence;
+import org.ackmark.results.verdict.CountedSyncs;
+
+/** Renders the result of an open-loop load: its answer, and the tables that suit its rates. */
+public final class LoadText {
+  private LoadText() {}
+
+  /** With {@code verbose}, a curve is followed by all that is known of each rate. */
+  public static Document document(
+      LoadAnswer answer, LossEvidence evidence, Optional<String> machine, boolean verbose) {
+    LoadNames names = answer.names();
+    List<Observation> all = answer.observations();
+    Document text = new Document();
+    answer.sentences().forEach(text::strong);
+    CountedSyncs.violations(all).forEach((log, why) -> text.warning(log + " is BROKEN: " + why));
+    machine.ifPresent(line -> text.space().paragraph(line));
+    if (names.hasLadder()) {
+      text.add(new CurveTable(names, all, evidence).document(verbose));
+    } else if (LoadRanking.appliesTo(names)) {
+      text.add(OpenLoadTable.document(names, answer.trials()));
+    } else {
+      Groups.by(answer.trials(), it -> LoadNames.withoutRate(it.point()))
+          .forEach((log, trials) -> text.add(new LoadTable(trials).document(names.of(log))));
+    }
+    return text.apart(untried(all)).space();
+  }
+
+  /** Returns why no rate was tried with some logs. */
+  private static Document untried(List<Observation> observations) {
+    Document text = new Document();
+    observations.stream()
+        .filter(it -> it.point().offeredPerSecond() == 0)
+        .forEach(it ->
+            text.warning(
+                it.point().variantWithQuorum() + " " + it.status().label() + ": " + it.why()));
+    return text;
+  }
+}
