@@ -45,11 +45,14 @@ record TornAppends(CrashableRun run, List<CrashState> states) {
         Math.clamp(
             Math.ceilDiv((WANTED + 1) * BLOCK_BYTES * sampled, appendedBytes), 10, MAX_OPERATIONS);
     SteppedRun stepped = runs.withOperations(operations).stepped(new AfterEachWrite());
+    boolean endedEarly = !runs.ends() && stepped.run().acknowledged(System.nanoTime()) < operations;
+    if (endedEarly && crossing(stepped.run()).isEmpty()) {
+      // The subject or the machine is slow, and a run of more operations is given more time.
+      stepped = runs.withOperations(MAX_OPERATIONS).stepped(new AfterEachWrite());
+    }
     CrashableRun run = stepped.run();
     List<CrashState> torn = new ArrayList<>();
-    List<FileCall> crossing =
-        appends(run).stream().filter(TornAppends::crossesABlock).limit(CANDIDATES).toList();
-    for (FileCall append : crossing) {
+    for (FileCall append : crossing(run)) {
       int cut = run.trace().firstAfter(append.endNs());
       Optional<CrashState> state =
           stepped.states().stream().filter(it -> it.cut() > cut).findFirst();
@@ -80,6 +83,10 @@ record TornAppends(CrashableRun run, List<CrashState> states) {
       }
     }
     return appends;
+  }
+
+  private static List<FileCall> crossing(CrashableRun run) {
+    return appends(run).stream().filter(TornAppends::crossesABlock).limit(CANDIDATES).toList();
   }
 
   private static boolean crossesABlock(FileCall write) {

@@ -90,7 +90,7 @@ class TwinsIT extends SharedHarness {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 0", "true, 0", "false, 0.05"})
+  @CsvSource({"false, 0", "true, 0", "false, 0.3"})
   void shouldFindAnAppendBehindAFileThatEndsWithinARecord(boolean repairs, String pauseS)
       throws Exception {
     assumeTrue(harness.testedFs().type() == FileSystemType.EXT4, "SKIPPED: only ext4 tears so");
