@@ -2,11 +2,9 @@ package org.ackmark.wal;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -46,26 +44,15 @@ final class SettingsFile {
         throw new IllegalArgumentException(
             file + " has more than " + MAX_BYTES + " bytes, so it is not a settings file");
       }
-      return new String(bytes, charset(bytes)).replace("\ufeff", "");
+      // This library has no dependencies, and the JDK reads a byte order mark only within UTF-16.
+      // Keys and values are ASCII, so UTF-8 also serves for the code pages of Windows.
+      boolean marked = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xfe;
+      String text = new String(bytes, marked ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+      if (text.contains("\0")) {
+        throw new IllegalArgumentException(file + " is not UTF-8 text; save it as UTF-8");
+      }
+      return text.replace("\ufeff", "");
     }
-  }
-
-  /**
-   * Detects the encoding from the byte order mark or the zeros of the first letter, as YAML does.
-   * Keys and values are ASCII, so UTF-8 also serves for the code pages of Windows.
-   */
-  private static Charset charset(byte[] bytes) {
-    String first = HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, 4));
-    if (first.matches("0000(feff|00[0-7].)")) {
-      return StandardCharsets.UTF_32BE;
-    }
-    if (first.matches("(fffe|[0-7].00)0000")) {
-      return StandardCharsets.UTF_32LE;
-    }
-    if (first.matches("(feff|00[0-7].).*")) {
-      return StandardCharsets.UTF_16BE;
-    }
-    return first.matches("(fffe|[0-7].00).*") ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
   }
 
   private static String unquoted(String text) {

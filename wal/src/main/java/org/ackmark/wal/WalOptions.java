@@ -174,7 +174,8 @@ public record WalOptions(
   /**
    * Reads the options from a file with one setting per line, such as {@code lagNs: 20000000}.
    * {@code ackmark tune} writes such files. Their key {@code replication} is accepted and has no
-   * effect on the options. The file may be in UTF-8, UTF-16 or UTF-32. Blocks while it reads.
+   * effect on the options. The file may be in UTF-8, or in UTF-16 with a byte order mark. Blocks
+   * while it reads.
    *
    * @throws IllegalArgumentException when something in the file is wrong; the message names the
    *     file, the line and the key

@@ -38,9 +38,11 @@ class YamlReaderTest {
   }
 
   @Test
-  void shouldNotReadAnotherCodePageAsWestern() throws IOException {
-    assertRead(saved("a: b # журнал", "windows-1251"));
-    assertRefused("the profile is not UTF-8 text", saved("a: журнал", "windows-1251"));
+  void shouldNotGuessACodePage() throws IOException {
+    String refusal = "the profile is not UTF-8 text; save it as UTF-8";
+    assertRead(saved("a: b", "windows-1252"));
+    assertRefused(refusal, saved("a: für", "windows-1252"));
+    assertRefused(refusal, saved("a: журнал", "windows-1251"));
   }
 
   @Test

@@ -42,7 +42,7 @@ class BadProfileTest {
   @Test
   void bytesThatAreNoTextAreNoProfile() throws IOException {
     Path file = Files.write(directory.resolve("log.yaml"), new byte[] {(byte) 0xff, 0x00});
-    Refusals.assertMessage(file + ": the profile is not UTF-8 text", file);
+    Refusals.assertMessage(file + ": the profile is not UTF-8 text; save it as UTF-8", file);
   }
 
   @Test

@@ -2,14 +2,17 @@ package org.ackmark.bench.profile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.input.TextFile;
+import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
@@ -36,17 +39,7 @@ class SavedTunedFileTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "UTF-8, false",
-    "UTF-8, true",
-    "UTF-16LE, false",
-    "UTF-16LE, true",
-    "UTF-16BE, false",
-    "UTF-16BE, true",
-    "UTF-32LE, true",
-    "UTF-32BE, true",
-    "windows-1252, false"
-  })
+  @CsvSource({"UTF-8, false", "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true"})
   void shouldReadEveryEncodingAndLineEnd(String charset, boolean marked) throws IOException {
     String text = "replication: " + LABEL + "\n# 980 µs, 40 €\n" + SETTING;
     for (String end : new String[] {"\n", "\r\n", "\r"}) {
@@ -54,6 +47,24 @@ class SavedTunedFileTest {
       assertRead(file, Replication.labelled(LABEL));
       assertEquals(text, TextFile.read(file, "file"));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-16LE, false", "UTF-16BE, false", "UTF-32LE, true", "UTF-32BE, true"})
+  void shouldNotBlameALineForTheEncoding(String charset, boolean marked) throws IOException {
+    Path file = saved((marked ? "\ufeff" : "") + SETTING, charset);
+    for (Exception refusal :
+        List.of(
+            assertThrows(IllegalArgumentException.class, () -> WalOptions.read(file)),
+            assertThrows(UsageException.class, () -> TunedFile.replication(file)))) {
+      assertTrue(refusal.getMessage().endsWith("save it as UTF-8"), refusal::getMessage);
+    }
+  }
+
+  @Test
+  void shouldNotStopAnApplicationForACommentInACodePage() throws IOException {
+    Path file = saved("# 980 µs\n" + SETTING, "windows-1252");
+    assertEquals(30_000_000, WalOptions.read(file).lagNs());
   }
 
   @ParameterizedTest
