@@ -12,6 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.ackmark.bench.machine.RandomBytes;
 import org.ackmark.bench.machine.ThreadTime;
 import org.ackmark.bench.replicas.node.ControlMessage;
@@ -19,6 +20,7 @@ import org.ackmark.bench.replicas.node.EchoMessage;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.TcpNetwork;
+import org.ackmark.results.crash.Spread;
 
 /**
  * Measures the link to a node: the round trip of a small message while it is idle, as ping does,
@@ -76,23 +78,19 @@ record LinkProbe(TcpNetwork network, NodeId self, NodeId node, Duration timeout)
       throws IOException, InterruptedException {
     new NicProbe(network, self, node, timeout).warmUp(WARM_UP_NS);
     RandomBytes payloads = new RandomBytes(NicProbe.SMALL_BYTES);
-    List<Long> all = new ArrayList<>();
+    LongStream.Builder all = LongStream.builder();
     long medianNs = Long.MAX_VALUE;
     long startNs = System.nanoTime();
     do {
-      List<Long> round = new ArrayList<>();
-      while (round.size() < ROUND_TRIPS) {
+      long[] round = new long[ROUND_TRIPS];
+      for (int trip = 0; trip < ROUND_TRIPS; trip++) {
         Thread.sleep(Duration.ofNanos(pauseNs));
-        round.add(tripNs(new EchoMessage.Ask(payloads.next().slice(), NicProbe.ANSWER_BYTES)));
+        round[trip] = tripNs(new EchoMessage.Ask(payloads.next().slice(), NicProbe.ANSWER_BYTES));
+        all.add(round[trip]);
       }
-      medianNs = Math.min(medianNs, percentile(round, 50));
-      all.addAll(round);
+      medianNs = Math.min(medianNs, Spread.of(round).p50());
     } while (System.nanoTime() - startNs < durationNs);
-    return new RoundTrip(medianNs, percentile(all, 99) - medianNs);
-  }
-
-  private static long percentile(List<Long> times, int percent) {
-    return times.stream().sorted().toList().get(Math.ceilDiv(times.size() * percent, 100) - 1);
+    return new RoundTrip(medianNs, Spread.of(all.build().toArray()).p99() - medianNs);
   }
 
   /** Reads both times on the network thread, so that waking another thread does not count. */

@@ -2,6 +2,7 @@ package org.ackmark.results.crash;
 
 import java.util.Arrays;
 import org.ackmark.results.Checks;
+import org.apache.commons.statistics.descriptive.Quantile;
 
 /**
  * The median, p99 and maximum of a quantity, such as lost bytes, over all tested crashes. The unit
@@ -28,13 +29,10 @@ public record Spread(long p50, long p99, long max) {
     if (values.length == 0) {
       return ZERO;
     }
-    long[] sorted = values.clone();
-    Arrays.sort(sorted);
-    return new Spread(ranked(sorted, 50), ranked(sorted, 99), sorted[sorted.length - 1]);
-  }
-
-  private static long ranked(long[] sorted, int percent) {
-    long rank = Math.ceilDiv((long) sorted.length * percent, 100);
-    return sorted[(int) rank - 1];
+    double[] ranked =
+        Quantile.withDefaults()
+            .with(Quantile.EstimationMethod.HF1)
+            .evaluate(Arrays.stream(values).asDoubleStream().toArray(), 0.5, 0.99, 1);
+    return new Spread((long) ranked[0], (long) ranked[1], (long) ranked[2]);
   }
 }
