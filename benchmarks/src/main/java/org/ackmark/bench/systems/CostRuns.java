@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.ackmark.bench.crash.driver.CostBlocks;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.TimedCommits;
 import org.ackmark.bench.input.UsageException;
@@ -79,9 +78,12 @@ record CostRuns(
    */
   List<SettingCost> measure(List<ListedSetting> settings, Map<ListedSetting, String> versions)
       throws IOException, InterruptedException {
-    Map<ListedSetting, Measured> measured;
+    Map<ListedSetting, Measured> measured = new HashMap<>();
+    List<ListedSetting> drivers =
+        settings.stream().filter(it -> it.kind() == ListedSetting.Kind.EXEC).toList();
     try {
-      measured = ofDrivers(settings);
+      CostBlocks.inTurns(drivers, BLOCKS, (each, block, _) -> timed(each, block, drivers))
+          .forEach((each, blocks) -> measured.put(each, ofDriver(each, blocks)));
     } finally {
       DirectoryTrees.delete(folder);
     }
@@ -112,52 +114,35 @@ record CostRuns(
             base.setting(), base.usual(), setting.equals(base) ? null : ratio.get());
   }
 
-  private Map<ListedSetting, Measured> ofDrivers(List<ListedSetting> settings)
+  private Optional<TimedCommits> timed(ListedSetting setting, int block, List<ListedSetting> all)
       throws IOException, InterruptedException {
-    List<ListedSetting> turns = new ArrayList<>(settings);
-    turns.removeIf(it -> it.kind() != ListedSetting.Kind.EXEC);
-    Map<ListedSetting, List<TimedCommits>> blocks = new HashMap<>();
-    for (int block = 1; block <= BLOCKS; block++) {
-      for (ListedSetting each : List.copyOf(turns)) {
-        progress.accept("block %s of %s: %s".formatted(block, BLOCKS, each.title()));
-        try {
-          blocks
-              .computeIfAbsent(each, _ -> new ArrayList<>())
-              .add(timed(each, folder.resolve("prepared-" + settings.indexOf(each))));
-        } catch (UsageException e) {
-          skipped.accept(each, e.getMessage());
-          turns.remove(each);
-        }
+    progress.accept("block %s of %s: %s".formatted(block + 1, BLOCKS, setting.title()));
+    Path prepared = folder.resolve("prepared-" + all.indexOf(setting));
+    try {
+      Driver driver = setting.driver();
+      if (block == 0) {
+        driver.prepare(Files.createDirectories(prepared));
       }
-      Collections.rotate(turns, 1);
+      TimedCommits commits = driver.measureCost(prepared, folder.resolve("timed"), BLOCK_NS);
+      if (!Double.isNaN(commits.perSecond())) {
+        return Optional.of(commits);
+      }
+      skipped.accept(setting, "the driver acknowledged too few operations to measure throughput");
+    } catch (UsageException e) {
+      skipped.accept(setting, e.getMessage());
     }
-    Map<ListedSetting, Measured> measured = new HashMap<>();
-    turns.forEach(each -> measured.put(each, ofDriver(each, blocks.get(each))));
-    return measured;
-  }
-
-  private TimedCommits timed(ListedSetting setting, Path prepared)
-      throws IOException, InterruptedException {
-    Driver driver = setting.driver();
-    if (!Files.exists(prepared)) {
-      driver.prepare(Files.createDirectories(prepared));
-    }
-    TimedCommits commits = driver.measureCost(prepared, folder.resolve("timed"), BLOCK_NS);
-    if (Double.isNaN(commits.perSecond())) {
-      throw new UsageException("the driver acknowledged too few operations to measure throughput");
-    }
-    return commits;
+    return Optional.empty();
   }
 
   private Measured ofDriver(ListedSetting setting, List<TimedCommits> blocks) {
-    TimedCommits all = blocks.stream().reduce(TimedCommits::plus).orElseThrow();
+    TimedCommits all = TimedCommits.sum(blocks);
     Map<Integer, Double> rates = new HashMap<>();
     blocks.forEach(block -> rates.put(rates.size(), block.perSecond()));
     return new Measured(
         NOW,
         rates,
         all.maxInFlight(),
-        Quartiles.of(blocks.stream().mapToDouble(TimedCommits::perSecond).toArray()).median(),
+        Quartiles.medianOf(blocks, TimedCommits::perSecond),
         all.latencies().latency(),
         setting.repeat(CrashClass.POWER, fileSystem) + " --cost",
         setting.workload());

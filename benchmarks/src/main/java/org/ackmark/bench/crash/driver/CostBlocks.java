@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,6 @@ import org.ackmark.results.Checks;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ObservationBuilder;
-import org.ackmark.results.Point;
 import org.ackmark.results.environment.Fingerprint;
 import org.ackmark.results.json.Redactor;
 import org.ackmark.results.verdict.CountedSyncs;
@@ -30,13 +30,6 @@ import org.ackmark.results.verdict.CountedSyncs;
 public record CostBlocks(Driver driver, Optional<Driver> against, int blocks, long eachNs) {
   /** Raise it if the meaning of a measured value changes, to start new baselines. */
   private static final int METHOD_VERSION = 1;
-
-  private static final double WARM_UP_SHARE = 1.0 / 3;
-
-  /** A slow driver gets more time, up to a limit, to acknowledge this many operations. */
-  private static final int MIN_OPERATIONS = 4;
-
-  private static final int MAX_EXTENSION = 10;
 
   public CostBlocks {
     Checks.atLeast(1, "blocks", blocks);
@@ -82,45 +75,58 @@ public record CostBlocks(Driver driver, Optional<Driver> against, int blocks, lo
    */
   public Observation measure(Path folder, Consumer<Observation> measured)
       throws IOException, InterruptedException {
-    // The number of operations in flight is a result, so it must not identify the point.
-    Point point = TimedCommits.point(driver, 1);
-    List<Turn> turns = new ArrayList<>(turns());
-    TimedCommits sum = null;
-    for (int block = 0; block < blocks; block++) {
-      for (int position = 0; position < turns.size(); position++) {
-        Arm arm = turns.get(position).arm;
-        CostTrial.Result trial = timed(turns.get(position), folder);
-        TimedCommits commits = trial.commits();
-        ObservationBuilder observation =
-            Observation.of(point, block, position)
-                .arm(arm == null ? null : arm.name())
-                .knobs(TimedCommits.knobs(driver))
-                .metric(CountedSyncs.MAX_IN_FLIGHT, commits.maxInFlight());
-        trial
-            .syncsPerCommit()
-            .ifPresent(it ->
-                observation
-                    .metric(Metric.DEVICE_SYNCS_PER_COMMIT, it)
-                    .metric(Metric.OWN_SYNCS, trial.ownSyncs() ? 1 : 0));
-        measured.accept(commits.observation(observation));
-        if (!isBase(arm)) {
-          sum = sum == null ? commits : sum.plus(commits);
-        }
-      }
-      Collections.rotate(turns, 1); // each build gets each position equally often
-    }
-    return sum.observation(driver);
+    Timer<Turn> timer =
+        (turn, block, position) -> {
+          CostTrial.Result trial = timed(turn, folder);
+          measured.accept(observation(trial, turn.arm, block, position));
+          return Optional.of(trial.commits());
+        };
+    Turn own = turns().stream().filter(turn -> !isBase(turn.arm)).findFirst().orElseThrow();
+    return TimedCommits.sum(inTurns(turns(), blocks, timer).get(own)).observation(driver);
   }
 
-  static CostTrial.Result trial(Driver driver, Path folder, long eachNs, Optional<Path> prepared)
+  /** Times one driver in one block, and returns empty if it is to get no further turn. */
+  public interface Timer<T> {
+    Optional<TimedCommits> time(T driver, int block, int position)
+        throws IOException, InterruptedException;
+  }
+
+  /** Times each driver once in each block, and returns the blocks of those that lasted. */
+  public static <T> Map<T, List<TimedCommits>> inTurns(List<T> drivers, int blocks, Timer<T> timer)
       throws IOException, InterruptedException {
-    RunLength length = new RunLength(MIN_OPERATIONS, eachNs, MAX_EXTENSION * eachNs);
-    return new CostTrial(driver, folder, length, WARM_UP_SHARE, prepared).run();
+    List<T> order = new ArrayList<>(drivers);
+    Map<T, List<TimedCommits>> timed = new HashMap<>();
+    for (int block = 0; block < blocks; block++) {
+      for (T each : List.copyOf(order)) {
+        timer
+            .time(each, block, order.indexOf(each))
+            .ifPresentOrElse(
+                timed.computeIfAbsent(each, _ -> new ArrayList<>())::add, () -> order.remove(each));
+      }
+      Collections.rotate(order, 1); // each driver gets each position equally often
+    }
+    timed.keySet().retainAll(order);
+    return timed;
+  }
+
+  private Observation observation(CostTrial.Result trial, Arm arm, int block, int position) {
+    // The number of operations in flight is a result, so it must not identify the point.
+    ObservationBuilder observation =
+        Observation.of(TimedCommits.point(driver, 1), block, position)
+            .arm(arm == null ? null : arm.name())
+            .knobs(TimedCommits.knobs(driver))
+            .metric(CountedSyncs.MAX_IN_FLIGHT, trial.commits().maxInFlight());
+    if (trial.syncsPerCommit().isPresent()) {
+      observation
+          .metric(Metric.DEVICE_SYNCS_PER_COMMIT, trial.syncsPerCommit().get())
+          .metric(Metric.OWN_SYNCS, trial.ownSyncs() ? 1 : 0);
+    }
+    return trial.commits().observation(observation);
   }
 
   private CostTrial.Result timed(Turn turn, Path folder) throws IOException, InterruptedException {
     try {
-      return trial(turn.driver, folder, eachNs, Optional.empty());
+      return new CostTrial(turn.driver, folder, eachNs, Optional.empty()).run();
     } catch (UsageException e) {
       throw isBase(turn.arm) ? new UsageException("--against: " + e.getMessage(), e) : e;
     }

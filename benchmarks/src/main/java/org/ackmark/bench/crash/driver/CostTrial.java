@@ -24,12 +24,18 @@ import org.ackmark.bench.process.Tool;
  *
  * @param folder the directory for the driver's files, which this class creates and afterwards
  *     deletes
- * @param warmUpShare the first part of the run, from 0 to below 1, that is not measured
+ * @param timeNs how long to run from the first acknowledgement, warm-up included
  * @param prepared files to copy, which saves the slow first step; the driver may then time its
  *     commits itself, and print only the times, and no syncs are counted. Empty for a full trial
  */
-record CostTrial(
-    Driver driver, Path folder, RunLength length, double warmUpShare, Optional<Path> prepared) {
+record CostTrial(Driver driver, Path folder, long timeNs, Optional<Path> prepared) {
+  private static final double WARM_UP_SHARE = 1.0 / 3;
+
+  /** A slow driver gets more time, up to a limit, to acknowledge this many operations. */
+  private static final int MIN_OPERATIONS = 4;
+
+  private static final int MAX_EXTENSION = 10;
+
   /** The syncs of other processes are counted in two pauses, each this many times shorter. */
   private static final int RUN_PER_PAUSE = 10;
 
@@ -66,6 +72,7 @@ record CostTrial(
       history.takeTimes();
       runner = driver.withCommand("export ACKMARK_TIMED=1; " + driver.command());
     }
+    RunLength length = new RunLength(MIN_OPERATIONS, timeNs, MAX_EXTENSION * timeNs);
     Instant startedAt = Instant.now();
     try (RunningDriver running = new RunningDriver(runner, folder, history, CallGate.OPEN)) {
       running.await(length, readModes); // a driver that has ended has no descriptors
@@ -73,7 +80,7 @@ record CostTrial(
       running.requireSuccess();
     }
     double pausesPerRun = (double) Duration.between(startedAt, Instant.now()).toNanos() / pauseNs();
-    TimedCommits commits = history.timed(startedAt, warmUpShare);
+    TimedCommits commits = history.timed(startedAt, WARM_UP_SHARE);
     Optional<SyncCounter.Count> after = readAndPause(syncs);
     Optional<SyncCounter.Count> later = syncs.flatMap(SyncCounter::read);
     if (earlier.isEmpty() || before.isEmpty() || after.isEmpty() || later.isEmpty()) {
@@ -107,7 +114,7 @@ record CostTrial(
   }
 
   private long pauseNs() {
-    return Math.ceilDiv(length.minNs(), RUN_PER_PAUSE);
+    return Math.ceilDiv(timeNs, RUN_PER_PAUSE);
   }
 
   private WriteModes writeModes() {

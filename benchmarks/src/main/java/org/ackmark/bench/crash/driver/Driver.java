@@ -202,7 +202,7 @@ public record Driver(
    */
   public TimedCommits measureCost(Path prepared, Path folder, long timeNs)
       throws IOException, InterruptedException {
-    return CostBlocks.trial(this, folder, timeNs, Optional.of(prepared)).commits();
+    return new CostTrial(this, folder, timeNs, Optional.of(prepared)).run().commits();
   }
 
   /**

@@ -27,12 +27,13 @@ public record TimedCommits(
     return tookNs == 0 ? Double.NaN : latencies.count() * 1e9 / tookNs;
   }
 
-  public TimedCommits plus(TimedCommits later) {
+  /** Returns at least one block as a single one. */
+  public static TimedCommits sum(List<TimedCommits> blocks) {
     return new TimedCommits(
-        startedAt,
-        tookNs + later.tookNs,
-        LatencyHistogram.merged(List.of(latencies, later.latencies)),
-        Math.max(maxInFlight, later.maxInFlight));
+        blocks.getFirst().startedAt,
+        blocks.stream().mapToLong(TimedCommits::tookNs).sum(),
+        LatencyHistogram.merged(blocks.stream().map(TimedCommits::latencies).toList()),
+        blocks.stream().mapToInt(TimedCommits::maxInFlight).max().orElseThrow());
   }
 
   static Point point(Driver driver, int writers) {
