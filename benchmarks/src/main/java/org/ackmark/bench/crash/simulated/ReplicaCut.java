@@ -2,22 +2,22 @@ package org.ackmark.bench.crash.simulated;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.crash.lab.BareRecovery;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.quorum.Quorum;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.CrashClass;
 import org.ackmark.wal.sim.SimDisk;
+import org.ackmark.wal.store.LogOpener;
 
 /**
  * The disks of a replicated log at the moment of a simulated power loss. Each replica's disk is
@@ -25,13 +25,12 @@ import org.ackmark.wal.sim.SimDisk;
  * for each replica, a test can evaluate any combination of failed replicas. Not thread-safe.
  */
 final class ReplicaCut {
-  private final Quorum quorum;
   private final WalOptions options;
   private final RecordScript script;
   private final BitSet acknowledged;
   private final List<SimDisk> synced;
   private final List<SimDisk> whole;
-  private final Map<SimDisk, Long> kept = new HashMap<>();
+  private final Map<SimDisk, Integer> kept = new HashMap<>();
 
   /**
    * Creates the state.
@@ -41,13 +40,11 @@ final class ReplicaCut {
    * @param whole what each replica holds if it does not: all that it had received
    */
   ReplicaCut(
-      Quorum quorum,
       WalOptions options,
       RecordScript script,
       BitSet acknowledged,
       List<SimDisk> synced,
       List<SimDisk> whole) {
-    this.quorum = quorum;
     this.options = TestedLog.of(options).recoveredAs(Variant.GROUP).options();
     this.script = script;
     this.acknowledged = acknowledged;
@@ -62,42 +59,32 @@ final class ReplicaCut {
   long lostRecords(ReplicaFailure failure) throws IOException {
     Map<Integer, SimDisk> disks = new HashMap<>();
     for (int number : failure.available()) {
-      disks.put(number, (failure.hits(number) ? synced : whole).get(number));
-    }
-    long mostKept = 0;
-    for (SimDisk disk : disks.values()) {
-      mostKept = Math.max(mostKept, keptOn(disk));
-    }
-    if (!failure.leaderStarts()) {
-      return acknowledged.cardinality() - mostKept;
-    }
-    List<Integer> worstFirst = new ArrayList<>(failure.available());
-    worstFirst.sort(
-        Comparator.comparing((Integer number) -> !failure.stillLeads(number))
-            .thenComparing(number -> !failure.hits(number))
-            .thenComparing(number -> kept.get(disks.get(number))));
-    try (SimulatedReplicas replicas =
-        new SimulatedReplicas(quorum, options, /* snapshots= */ false)) {
-      for (int number : worstFirst.subList(0, failure.neededForStart())) {
-        replicas.open(number, copy(disks.get(number)));
+      SimDisk disk = (failure.hits(number) ? synced : whole).get(number);
+      disks.put(number, disk);
+      if (!kept.containsKey(disk)) {
+        kept.put(disk, keptIn(copy(disk), LogOpener.of(options)).cardinality());
       }
-      return acknowledged.cardinality() - keptIn(replicas.lead(worstFirst.getFirst()));
+    }
+    Map<Integer, SimDisk> worstFirst = new LinkedHashMap<>();
+    failure.available().stream()
+        .sorted(
+            Comparator.comparing((Integer number) -> !failure.stillLeads(number))
+                .thenComparing(number -> !failure.hits(number))
+                .thenComparing(number -> kept.get(disks.get(number))))
+        .forEach(number -> worstFirst.put(number, copy(disks.get(number))));
+    try (var replicas = new SimulatedReplicas(failure.quorum(), options, /* snapshots= */ false)) {
+      return acknowledged.cardinality() - replicas.restart(worstFirst, this::keptIn).cardinality();
     }
   }
 
-  private long keptOn(SimDisk disk) throws IOException {
-    if (!kept.containsKey(disk)) {
-      try (Wal log = Wal.open(copy(disk), options)) {
-        kept.put(disk, keptIn(log));
-      }
+  /** Returns the acknowledged records that the log holds with the right content. */
+  private BitSet keptIn(SimDisk disk, LogOpener opener) throws IOException {
+    try (Wal log = opener.open(disk, 0)) {
+      RecoveryFinding found = BareRecovery.held(log, script);
+      return acknowledged.stream()
+          .filter(found::holds)
+          .collect(BitSet::new, BitSet::set, BitSet::or);
     }
-    return kept.get(disk);
-  }
-
-  /** Returns how many acknowledged records the log holds with the right content. */
-  private long keptIn(Wal log) throws IOException {
-    RecoveryFinding found = BareRecovery.held(log, script);
-    return acknowledged.stream().filter(found::holds).count();
   }
 
   private static SimDisk copy(SimDisk disk) {

@@ -40,12 +40,12 @@ record ReplicaFailure(Quorum quorum, Set<Integer> failing, Fate fate) {
         .toList();
   }
 
-  int neededForStart() {
+  static int neededForStart(Quorum quorum) {
     return Math.max(quorum.n() - quorum.w() + 1, quorum.w());
   }
 
   boolean leaderStarts() {
-    return available().size() >= neededForStart();
+    return available().size() >= neededForStart(quorum);
   }
 
   /** Returns whether the rules guarantee that no acknowledged record is lost. */
@@ -56,7 +56,7 @@ record ReplicaFailure(Quorum quorum, Set<Integer> failing, Fate fate) {
     if (fate == Fate.AWAY) {
       return failing.size() < quorum.w();
     }
-    return new Quorum(quorum.n(), neededForStart(), quorum.w(), quorum.level())
+    return new Quorum(quorum.n(), neededForStart(quorum), quorum.w(), quorum.level())
         .meetsAfterAmnesia(failing.size());
   }
 }

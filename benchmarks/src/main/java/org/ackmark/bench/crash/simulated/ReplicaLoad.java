@@ -90,15 +90,12 @@ final class ReplicaLoad {
       synced = awaitCut(log, threads);
     }
     List<SimDisk> whole = disks.stream().map(disk -> disk.crash(CrashClass.PROCESS, 0)).toList();
-    return new ReplicaCut(quorum, options, script, acknowledged, synced, whole);
+    return new ReplicaCut(options, script, acknowledged, synced, whole);
   }
 
   /** Waits until all replicas follow: one that is still joining would exaggerate the loss. */
   private Wal start() throws IOException, InterruptedException {
-    for (int number = 0; number < quorum.n(); number++) {
-      disks.add(new SimDisk("replica " + number));
-      replicas.open(number, disks.getLast());
-    }
+    disks.addAll(replicas.openEmpty());
     Wal log = replicas.lead(0, _ -> delayUpTo(MAX_LINK_NS));
     long lsn = log.append(script.record(1));
     log.await(lsn, log.level(), (_, _) -> {}); // the load reports a failure

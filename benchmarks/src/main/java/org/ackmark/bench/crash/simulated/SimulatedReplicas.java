@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -60,8 +61,46 @@ final class SimulatedReplicas implements Closeable {
     opened.add(timer::close);
   }
 
+  /** Opens a log, or a store on top of it, and returns the numbers of the writes that it holds. */
+  interface Reader {
+    BitSet read(SimDisk disk, LogOpener log) throws IOException;
+  }
+
+  /**
+   * Starts a leader on as few of the disks that a failure has left as it needs, and returns the
+   * writes that it holds. If too few are left for that, returns those that any of them holds.
+   *
+   * @param disks by replica, in the order in which they are asked; the first one leads
+   */
+  BitSet restart(Map<Integer, SimDisk> disks, Reader reader) throws IOException {
+    int needed = ReplicaFailure.neededForStart(quorum);
+    if (disks.size() < needed) {
+      BitSet held = new BitSet();
+      for (SimDisk disk : disks.values()) {
+        held.or(reader.read(disk, LogOpener.of(options)));
+      }
+      return held;
+    }
+    List<Integer> starting = disks.keySet().stream().limit(needed).toList();
+    for (int number : starting) {
+      open(number, disks.get(number));
+    }
+    int leader = starting.getFirst();
+    return reader.read(disks.get(leader), (_, _) -> leadAtOnce(leader));
+  }
+
+  /** Opens every replica on an empty disk, and returns the disks. */
+  List<SimDisk> openEmpty() throws IOException {
+    List<SimDisk> disks = new ArrayList<>();
+    for (int number = 0; number < quorum.n(); number++) {
+      disks.add(new SimDisk("replica " + number));
+      open(number, disks.getLast());
+    }
+    return disks;
+  }
+
   /** Opens a replica with what its disk holds, and connects it. */
-  void open(int number, SimDisk disk) throws IOException {
+  private void open(int number, SimDisk disk) throws IOException {
     LogOpener remembering = ReplicaConfig.counting(LogOpener.of(options), logs);
     Workers workers = Workers.threads(node(number).name());
     opened.add(workers::close);
@@ -75,7 +114,7 @@ final class SimulatedReplicas implements Closeable {
    * Starts a leader that reaches the others at once. Blocks until it serves. It is closed with the
    * replicas.
    */
-  Wal lead(int leader) throws IOException {
+  private Wal leadAtOnce(int leader) throws IOException {
     Wal log = lead(leader, network, Workers.threads("leader"));
     opened.add(log::close);
     return log;

@@ -3,12 +3,9 @@ package org.ackmark.bench.crash.simulated;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
-import org.ackmark.results.crash.ReplicaLoss.Fate;
 import org.ackmark.results.crash.StoreLoss.Failure;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.SimDisk;
@@ -48,33 +45,23 @@ record StoreCrash(Failure failure, BitSet acknowledged, Map<Integer, SimDisk> di
    */
   BitSet lost(TestedStore tested, WalOptions options) throws IOException {
     disks.values().forEach(disk -> disk.syncDelay(Duration.ZERO));
-    BitSet lost = new BitSet();
-    lost.or(acknowledged);
-    int needed = new ReplicaFailure(tested.quorum(), Set.of(0), Fate.BACK).neededForStart();
-    if (tested.alone() || disks.size() < needed) {
-      for (SimDisk disk : disks.values()) {
-        clearKept(lost, disk, LogOpener.of(options));
-      }
-      return lost;
-    }
-    List<Integer> starting = disks.keySet().stream().limit(needed).toList();
-    try (SimulatedReplicas replicas = new SimulatedReplicas(tested.quorum(), options, true)) {
-      for (int number : starting) {
-        replicas.open(number, disks.get(number));
-      }
-      int leader = starting.getFirst();
-      clearKept(lost, disks.get(leader), (_, _) -> replicas.lead(leader));
+    BitSet lost = acknowledged.get(0, acknowledged.length());
+    try (var replicas = new SimulatedReplicas(tested.quorum(), options, /* snapshots= */ true)) {
+      lost.andNot(
+          tested.alone()
+              ? keptIn(disks.get(0), LogOpener.of(options))
+              : replicas.restart(disks, this::keptIn));
     }
     return lost;
   }
 
-  private void clearKept(BitSet lost, SimDisk disk, LogOpener log) throws IOException {
+  private BitSet keptIn(SimDisk disk, LogOpener log) throws IOException {
+    BitSet kept = new BitSet();
     try (LogStore store = LogStore.open(disk, log, StoreOptions.MANUAL)) {
       for (int put = 0; put < acknowledged.length(); put++) {
-        if (store.get(key(put)).equals(Optional.of(value(put)))) {
-          lost.clear(put);
-        }
+        kept.set(put, store.get(key(put)).equals(Optional.of(value(put))));
       }
     }
+    return kept;
   }
 }

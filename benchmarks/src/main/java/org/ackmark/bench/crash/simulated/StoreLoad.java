@@ -130,12 +130,7 @@ final class StoreLoad {
 
   /** The store has no threads, and its log is closed with the replicas. */
   private LogStore open() throws IOException {
-    for (int number = 0; number < tested.quorum().n(); number++) {
-      disks.add(new SimDisk("replica " + number));
-      if (!tested.alone()) {
-        replicas.open(number, disks.getLast());
-      }
-    }
+    disks.addAll(tested.alone() ? List.of(new SimDisk("store")) : replicas.openEmpty());
     return LogStore.open(
         disks.getFirst(),
         (disk, _) -> tested.alone() ? replicas.openAlone(disk) : replicas.lead(0, _ -> delay()),

@@ -29,7 +29,7 @@
  *
  * <p>{@code StoreCrashLab} tests what the puts of a {@code TestedStore} survive, alone or
  * replicated. {@code StoreLoad} puts and copies the disks; each {@code StoreCrash} reopens the
- * store and reads it.
+ * store and reads it. Both labs restart their replicas through {@code SimulatedReplicas}.
  *
  * <p>This package tests the log against a model of the kernel. The {@code power} package tests it
  * against the real kernel.
