@@ -12,6 +12,7 @@ import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.results.Limit;
 import org.ackmark.results.ProbePoint;
+import org.ackmark.results.summary.Bottleneck;
 import org.ackmark.results.summary.DiskUse;
 
 /**
@@ -65,7 +66,7 @@ final class BottleneckTrial implements Probe.Progress {
             point.latency().maxNs(),
             plan.settings().getFirst().method() == ProbeMethod.MMAP_MSYNC,
             true);
-    return use.limitOfRate(log, disk.limit());
+    return use.limitOfRate(log, Bottleneck.ofDisk(disk));
   }
 
   @Override

@@ -2,15 +2,11 @@ package org.ackmark.results.summary;
 
 import static org.ackmark.results.summary.HostBottleneck.known;
 
-import java.util.List;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.HostUse;
-import org.ackmark.results.Limit;
-import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
-import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 
 /**
@@ -32,7 +28,7 @@ public record DiskUse(
     int replicas) {
 
   /** The size of the probe's small write, and the least that a sync writes. */
-  private static final double PAGE_BYTES = 4096;
+  static final double PAGE_BYTES = 4096;
 
   /** If a sync of so many bytes takes longer than the probe predicts, its bytes are the reason. */
   public static final long LARGE_SYNC_BYTES = 128 << 10;
@@ -97,7 +93,7 @@ public record DiskUse(
         && (compared ? syncNs >= MIN_SHARED_SLOWDOWN * aloneNs() : busyShare >= MIN_SHARED_BUSY);
   }
 
-  private double aloneNs() {
+  double aloneNs() {
     return smallSyncNs + transferNs(Math.max(0, bytesPerSync - PAGE_BYTES));
   }
 
@@ -106,56 +102,12 @@ public record DiskUse(
   }
 
   /** Returns the part of a sync's time that depends on its bytes. */
-  private double bandwidthPart() {
+  double bandwidthPart() {
     double furtherNs = Math.max(0, syncNs - smallSyncNs);
     if (bytesPerSync < LARGE_SYNC_BYTES) { // the time may also have gone to a queue or a throttle
       furtherNs =
           Math.min(furtherNs, PROBE_TOLERANCE * transferNs(Math.max(0, bytesPerSync - PAGE_BYTES)));
     }
     return Math.min(1, (transferNs(PAGE_BYTES) + furtherNs) / syncNs);
-  }
-
-  /** Returns the limit of a log that is known to wait for this disk. */
-  public Limit limit() {
-    return causes(1, null).getFirst().limit();
-  }
-
-  /** Divides the time for which commits wait for this disk among its causes, the larger first. */
-  List<Share> causes(double waitShare, String host) {
-    String evidence = evidence(host);
-    if (isShared()) {
-      String advice = "Give each replica its own disk, or its own host with --ssh.";
-      return List.of(new Share(waitShare, new Limit(Cause.SHARED_DISK, evidence, advice)));
-    }
-    // A disk that is unlike the probed one may have large syncs because they are slow, or the
-    // reverse. Both are named then, and if the syncs were not counted.
-    boolean open = syncNs == 0 || (host != null && bytesPerSync >= LARGE_SYNC_BYTES);
-    double part = open ? 0.5 : bandwidthPart();
-    String syncs = "Use a disk that syncs faster, or more commits per sync.";
-    String bytes = "Use a disk with more bandwidth, or smaller records.";
-    List<Share> both =
-        List.of(
-            new Share(waitShare * (1 - part), new Limit(Cause.SYNC_TIME, evidence, syncs, host)),
-            new Share(waitShare * part, new Limit(Cause.BANDWIDTH, evidence, bytes, host)));
-    return part > 0.5 ? both.reversed() : both;
-  }
-
-  private String evidence(String host) {
-    String busy = "The disk was in use for %s of the time.".formatted(Share.percent(busyShare));
-    if (syncNs == 0) {
-      return busy;
-    }
-    String size =
-        bytesPerSync > 2 * PAGE_BYTES ? " of " + Quantities.size(Math.round(bytesPerSync)) : "";
-    String probed = "";
-    if (smallSyncNs > 0 && isShared()) {
-      probed =
-          " with %s replicas on one disk, and about %s alone"
-              .formatted(replicas, Quantities.time(aloneNs()));
-    } else if (smallSyncNs > 0 && host == null && !size.isEmpty()) {
-      probed = ", and a small one " + Quantities.time(smallSyncNs);
-    }
-    return "A sync%s took %s%s%s. %s"
-        .formatted(size, Quantities.time(syncNs), host == null ? "" : " on " + host, probed, busy);
   }
 }

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.HostUse;
-import org.ackmark.results.Limit;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
+import org.ackmark.results.summary.NetworkUse.Link;
 
 /**
  * What a measurement used of the resources that its commits wait for. It is the input of the {@link
@@ -60,10 +60,8 @@ record ResourceUse(
     boolean far = !host.equals(hosts.leader());
     int copies = Replication.of(window.point()).map(Replication::replicas).orElse(1);
     double bytes = known(window.cost().bytesPerCommit()) * known(window.cost().commitsPerSecond());
-    List<Share> links =
-        Stream.of(
-                NetworkUse.link("The link to " + host.host(), host),
-                NetworkUse.link("The leader's link", hosts.leader()))
+    List<Link> links =
+        Stream.of(Link.of(host, false), Link.of(hosts.leader(), true))
             .flatMap(Optional::stream)
             .filter(_ -> far)
             .toList();
@@ -101,7 +99,7 @@ record ResourceUse(
         Metric.THROTTLED_CORES.of(window).orElse(0));
   }
 
-  private static boolean isSaturated(Observation window) {
+  static boolean isSaturated(Observation window) {
     double inTransit =
         Metric.FASTEST_RESPONSE_NS.of(window).orElse(0) / Math.max(1, window.durationNs());
     return window.point().offeredPerSecond() == 0
@@ -143,30 +141,8 @@ record ResourceUse(
     return Math.clamp(held, 0, disk.busyShare());
   }
 
-  /** Returns work on the CPU as a part of a commit. Work in parallel needs a free core to go on. */
-  Share cpuPart(double share) {
-    CpuUse here = cpus.getFirst();
-    if (here.used() > 1 && here.allowed() - Math.max(here.used(), here.busy()) < 1) {
-      return new Share(share, here.all(adviceOnCpus()).limit());
-    }
-    String evidence = "Work on the CPU took %s of a commit's time.".formatted(Share.percent(share));
-    return new Share(share, new Limit(Limit.Cause.ONE_CORE, evidence, adviceOnCore()));
-  }
-
-  String adviceOnCpus() {
-    return Replication.sharingMachine(window.point()) > 1
-        ? "Use more CPUs, or give each replica its own host with --ssh."
-        : "Use more CPUs.";
-  }
-
-  String adviceOnRoundTrip() {
-    return isSaturated(window)
-        ? "Move the replicas closer together, or keep more commits in flight."
-        : "Move the replicas closer together.";
-  }
-
-  /** Shards are offered as far as there are cores and writers for them. */
-  String adviceOnCore() {
+  /** Returns for how many shards there are cores and writers; 0 if more would not help. */
+  int mostShards() {
     Point point = window.point();
     double spare = cpus.getFirst().spare();
     int most =
@@ -179,9 +155,6 @@ record ResourceUse(
             && most > point.shards()
             && Replication.of(point).isEmpty()
             && (point.shards() > 1 || !window.ofThirdParty());
-    String steps = most > 4 * point.shards() ? most / 4 + "," + most : Integer.toString(most);
-    return canShard
-        ? "Use a faster core, or several logs: --shards %s,%s.".formatted(point.shards(), steps)
-        : "Use a faster core.";
+    return canShard ? most : 0;
   }
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.summary.Bottleneck;
 
 /**
  * Finds what interferes with a log's throughput from outside, and what causes its tail latency. Has
@@ -66,7 +67,7 @@ record BottleneckAnalysis(MachineUse machine, LogUse log) {
         lostPercent >= LARGE_LOST_PERCENT
             && (machine.usedCpus() == null
                 || machine.usedCpus() * lostPercent >= MIN_LOST_CORES * (100 - lostPercent));
-    if (machine.throttledShare() >= LARGE_SHARE) {
+    if (Bottleneck.isQuotaUsedUp(machine.throttledShare())) {
       return Optional.of(quota());
     }
     if (machine.share(Wait.JVM_PAUSE) >= LARGE_SHARE) {
@@ -101,7 +102,8 @@ record BottleneckAnalysis(MachineUse machine, LogUse log) {
     boolean mostlyPaused = machine.stalls() && 2 * slow.count(Wait.PAUSED_MACHINE) > slow.count();
     Wait wait = mostlyPaused ? Wait.PAUSED_MACHINE : slow.majority();
     boolean throttled = machine.throttledShare() >= MIN_THROTTLED_SHARE;
-    if (machine.throttledShare() >= LARGE_SHARE || (throttled && wait == Wait.PAUSED_MACHINE)) {
+    if (Bottleneck.isQuotaUsedUp(machine.throttledShare())
+        || (throttled && wait == Wait.PAUSED_MACHINE)) {
       return quota();
     }
     return switch (wait) {

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
 import org.ackmark.results.Quantities;
+import org.ackmark.results.summary.Bottleneck;
 import org.ackmark.results.summary.DiskUse;
 
 /**
@@ -134,7 +135,7 @@ record DeviceBottleneck(DeviceUse device, LogUse log) {
               .formatted(rate(log.bytesPerSecond()));
       return new Limit(Cause.UNKNOWN, evidence, null);
     }
-    Limit limit = log.disk().limit();
+    Limit limit = Bottleneck.ofDisk(log.disk());
     return log.maxCallNs() == null
         ? limit
         : limit.withMoreEvidence("The longest call took " + Quantities.time(log.maxCallNs()) + ".");

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.ackmark.bench.machine.WriteCaps;
 import org.ackmark.results.Limit;
 import org.ackmark.results.Limit.Cause;
+import org.ackmark.results.summary.Bottleneck;
 import org.ackmark.results.summary.DiskUse;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +48,7 @@ class BottleneckAnalysisTest {
   }
 
   private Limit rateLimit() {
-    return limits().ofRate(disk().limit());
+    return limits().ofRate(Bottleneck.ofDisk(disk()));
   }
 
   private Cause ofRate() {
