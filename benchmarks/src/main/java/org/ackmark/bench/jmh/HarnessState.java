@@ -14,7 +14,6 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.process.JvmAssignment;
 import org.ackmark.bench.replicas.Disks;
 import org.ackmark.bench.subject.Handicap;
-import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.OpenedLog;
 import org.ackmark.bench.subject.Sharding;
 import org.ackmark.wal.store.LogStore;
@@ -55,13 +54,11 @@ class HarnessState {
     return assignment;
   }
 
-  /** An assignment without rules comes from an older build, which compares itself with this one. */
-  final TrialRules rules(LogSpec log, BenchmarkParams params, boolean store) {
+  final TrialRules rules(BenchmarkParams params, boolean store) {
     if (workspace != null) {
       return TrialRules.of(params.getWarmup().getCount() == 0 ? WarmUp.NONE : WarmUp.AUTO, !store);
     }
-    return JvmAssignment.given(TrialRules.PROPERTY, TrialRules.class)
-        .orElseGet(() -> TrialRules.compatibleFor(log));
+    return JvmAssignment.given(TrialRules.PROPERTY, TrialRules.class).orElseThrow();
   }
 
   /** Opens the log or the store that the loop works on, and blocks while it warms up. */
@@ -73,7 +70,7 @@ class HarnessState {
     snapshots = params != null && "1".equals(params.getParam("snapshots"));
 
     table = assignment.turns() == null ? null : Path.of(assignment.turns());
-    TrialRules rules = rules(assignment.log().spec(), params, store);
+    TrialRules rules = rules(params, store);
     StoreOptions bounded =
         Sharding.boundedStore(
             rules.scenario().shards(),
@@ -97,8 +94,7 @@ class HarnessState {
     trial.warmUpReplicas(trial.load());
     if (rules.warmsInTurns()) {
       warmInTurns(rules.warmUp().lastIterationNs());
-    } else if (table != null
-        && !rules.compatible()) { // the clock of JMH's warm-up iteration has run out
+    } else if (table != null) { // the clock of JMH's warm-up iteration has run out
       trial.measure(trial.load(), rules.warmUp().lastIterationNs(), true);
     }
   }

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.ackmark.bench.machine.PageCache;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.Records;
-import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.replicas.spec.Replication;
@@ -95,12 +94,11 @@ public class RecoveryBenchmark {
       Path directory = Path.of(assignment.log().directory());
       spec = assignment.log().spec();
       crashed = directory.resolve("crashed");
-      TrialRules rules = rules(spec, params, false);
-      watchdog = new Watchdog(assignment.log(), rules.stuckAfterNs());
+      watchdog = new Watchdog(assignment.log(), rules(params, false).stuckAfterNs());
       watchdog.watch("recovery");
       records = Math.max(1, assignment.logBytes() / assignment.log().recordBytes());
       writeCrashed(assignment.log(), records, directory.resolve("log"), crashed);
-      if (!rules.compatible() && !PageCache.evict(crashed)) {
+      if (!PageCache.evict(crashed)) {
         assignment.leaveRemark(
             "the log files stayed in the page cache; recovery after a reboot takes longer");
       }

@@ -1,13 +1,11 @@
 package org.ackmark.bench.measure;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.MeasuredLog;
@@ -21,9 +19,7 @@ import org.ackmark.wal.WalOptions;
  * The parameters that are passed to a benchmark JVM for one measurement: the log, its writers, and
  * the number of bytes after which an iteration ends. Immutable.
  *
- * <p>When this build is compared with an earlier release of Ackmark, it sends this record to that
- * release as JSON. Earlier releases reject unknown fields. New settings must therefore be added to
- * {@link TrialRules} instead.
+ * <p>A compared build reads it as JSON, so a changed field needs a new {@code BuildProtocol}.
  *
  * @param label name of the variant in results
  * @param writers number of operations in flight at the same time
@@ -39,7 +35,7 @@ import org.ackmark.wal.WalOptions;
 @RecordBuilder
 public record Assignment(
     String label,
-    @JsonUnwrapped MeasuredLog log,
+    MeasuredLog log,
     int writers,
     long backgroundBytesPerSecond,
     int keys,
@@ -49,8 +45,7 @@ public record Assignment(
     long bytes,
     String turns)
     implements AssignmentBuilder.With {
-  private static final String HOSTS = "hosts.json";
-  private static final String BREAKDOWN = "breakdown.json";
+  private static final String DETAILS = "details.json";
   private static final String REMARK = "remark.txt";
 
   /** Returns an assignment of commits without a byte limit. */
@@ -113,12 +108,7 @@ public record Assignment(
   /** Saves details for the process that records the observation, like a warning. */
   public void leave(Details details) {
     try {
-      if (!details.hosts.isEmpty()) { // the released form
-        Files.write(file(HOSTS), PlainJson.MAPPER.writeValueAsBytes(details.hosts));
-      }
-      if (!details.breakdown.equals(Breakdown.NONE)) {
-        Files.write(file(BREAKDOWN), PlainJson.MAPPER.writeValueAsBytes(details.breakdown));
-      }
+      Files.write(file(DETAILS), PlainJson.MAPPER.writeValueAsBytes(details));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -126,18 +116,13 @@ public record Assignment(
 
   /** Returns the details that the benchmark JVM saved, and removes them. */
   public Details takeDetails() throws IOException {
-    return new Details(
-        take(file(HOSTS), HostUse[].class).map(List::of).orElse(List.of()),
-        take(file(BREAKDOWN), Breakdown.class).orElse(Breakdown.NONE));
-  }
-
-  private static <T> Optional<T> take(Path file, Class<T> type) throws IOException {
+    Path file = file(DETAILS);
     if (!Files.exists(file)) {
-      return Optional.empty();
+      return new Details(List.of(), Breakdown.NONE);
     }
-    T value = PlainJson.read(Files.readAllBytes(file), type);
+    Details details = PlainJson.read(Files.readAllBytes(file), Details.class);
     Files.delete(file);
-    return Optional.of(value);
+    return details;
   }
 
   private Path file(String name) {

@@ -62,6 +62,7 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
   /**
    * Opens a log; or a store, and puts a value under each key.
    *
+   * @param store whether the opener opens a store, whose values are made beforehand
    * @param commits counts the operations of all loads of this kind in the JVM
    * @param maxRecordBytes the size to which records of mixed sizes are cut
    */
@@ -69,18 +70,14 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
       Assignment assignment,
       TrialRules rules,
       Trial.Opener opener,
+      boolean store,
       Watchdog watchdog,
       AtomicLong commits,
       int maxRecordBytes)
       throws IOException, InterruptedException {
     WriterGroup group =
         new WriterGroup(
-            assignment.log().recordBytes(),
-            rules.compatible(),
-            rules.poolsValues(),
-            rules.scenario(),
-            rules.seed(),
-            maxRecordBytes);
+            assignment.log().recordBytes(), store, rules.scenario(), rules.seed(), maxRecordBytes);
     Targets shards = new Targets();
     try {
       List<MeasuredLog> logs = assignment.log().shards(rules.scenario().shards());
@@ -108,21 +105,19 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
       WriterGroup group,
       Watchdog watchdog)
       throws IOException, InterruptedException {
-    // Older builds never clean a store.
-    boolean cleans = rules.cleans() && (opened.store() == null || !rules.compatible());
     try {
       if (opened.store() != null) {
         AtomicLong puts = new AtomicLong();
         watchdog.watch("put", puts::get);
         StoreKeys keys = new StoreKeys(shard.share(assignment.keys()));
-        if ((rules.rehearsed() || cleans) && opened.store() instanceof LogStore store) {
+        if ((rules.rehearsed() || rules.cleans()) && opened.store() instanceof LogStore store) {
           keys.fillInBatches(
               store, group.records(), assignment.log().recordBytes(), puts::incrementAndGet);
         } else {
           keys.fill(opened, group.records(), puts::incrementAndGet);
         }
       }
-      return new Target(assignment, shard, opened, rules.withCleans(cleans), group);
+      return new Target(assignment, shard, opened, rules, group);
     } catch (IOException | InterruptedException | RuntimeException e) {
       try (opened) {
         throw e;

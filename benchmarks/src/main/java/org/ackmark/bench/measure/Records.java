@@ -15,28 +15,24 @@ public final class Records {
   private final RandomBytes[] bySize;
   private final ValuePool[] pools; // null for a size whose values are copied
   private final IntSupplier draws;
-  private final ByteBuffer repeated; // null unless the rules are compatible
-  private final Bytes repeatedValue;
   private int lastSize;
 
-  /** Creates records of one size: each different, or one that is repeated. */
-  public Records(int sizeBytes, boolean repeats) {
-    this(new int[] {sizeBytes}, () -> 0, repeats, false);
+  /** Creates records of one size; {@code poolsValues} makes the values for a store beforehand. */
+  public Records(int sizeBytes, boolean poolsValues) {
+    this(new int[] {sizeBytes}, () -> 0, poolsValues);
   }
 
   /** Creates records of several sizes; {@code draws} gives the index of each next one. */
-  Records(int[] sizesBytes, IntSupplier draws, boolean repeats, boolean poolsValues) {
+  Records(int[] sizesBytes, IntSupplier draws, boolean poolsValues) {
     this.pools =
         IntStream.of(sizesBytes)
             .mapToObj(bytes ->
-                poolsValues && !repeats && bytes <= ValuePool.MAX_VALUE_BYTES
+                poolsValues && bytes <= ValuePool.MAX_VALUE_BYTES
                     ? new ValuePool(bytes, sizesBytes.length)
                     : null)
             .toArray(ValuePool[]::new);
     this.bySize = IntStream.of(sizesBytes).mapToObj(RandomBytes::new).toArray(RandomBytes[]::new);
     this.draws = draws;
-    this.repeated = repeats ? bySize[0].next() : null;
-    this.repeatedValue = repeats ? Bytes.of(repeated.duplicate()) : null;
   }
 
   /** Returns a buffer that holds the next record until the next call. */
@@ -47,7 +43,7 @@ public final class Records {
 
   /** Like {@link #next()}, with the size of this index. */
   public ByteBuffer next(int size) {
-    return Handicap.GIVEN.carried(repeated == null ? bySize[size].next() : repeated);
+    return Handicap.GIVEN.carried(bySize[size].next());
   }
 
   /** Returns the index of the size that {@link #next()} drew last. */
@@ -63,7 +59,6 @@ public final class Records {
 
   /** Like {@link #next(int)}, as a value for a store. */
   public Bytes nextValue(int size) {
-    Bytes ready = pools[size] == null ? repeatedValue : pools[size].next();
-    return ready == null ? Bytes.of(next(size)) : Handicap.GIVEN.carried(ready);
+    return pools[size] == null ? Bytes.of(next(size)) : Handicap.GIVEN.carried(pools[size].next());
   }
 }

@@ -133,17 +133,14 @@ public final class Trial implements AutoCloseable {
   /** Begins an iteration. The writers must be idle. */
   public void begin(long durationNs, boolean warmUp) throws InterruptedException {
     ByteLimit limit = ByteLimit.of(assignment, target().spec(), warmUp);
-    if (!warmUp && rules.cleans() && !rules.compatible()) {
+    if (!warmUp && rules.cleans()) {
       limit = limit.outlastingAFastDisk();
     }
     warmingUp = warmUp;
     windowNs = durationNs;
     warmth = warmer.warmth();
     outage = replicas == null || warmUp ? null : replicas.outage(durationNs).orElse(null);
-    meter.begin(
-        warmUp && !rules.compatible() ? limit.times(warmer.lastByteShare()) : limit,
-        durationNs,
-        outage != null);
+    meter.begin(warmUp ? limit.times(warmer.lastByteShare()) : limit, durationNs, outage != null);
     if (rules.warmUp().automatic()
         ? warmUp || assignment.turns() == null
         : rules.rehearsed() && rules.minOperations() > 0 && !warmUp) {

@@ -60,7 +60,7 @@ public record TrialResult(
                 + (readings.count(Metric.ENDED_AT_BYTES) == 1 ? "bytes" : "time"));
   }
 
-  /** Returns the evidence about the JIT compiler; empty for a single shot, or an older build. */
+  /** Returns the evidence about the JIT compiler; empty for a single shot. */
   public Optional<WarmUpStats> warmth() {
     return WarmUpStats.of(readings);
   }

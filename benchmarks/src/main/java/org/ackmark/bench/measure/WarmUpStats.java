@@ -45,7 +45,7 @@ public record WarmUpStats(
   /** 256 pages a second; loading a class now and then stays below it. */
   private static final double MIN_COLD_BYTES_PER_SECOND = 1 << 20;
 
-  /** Returns the evidence in these readings; empty for a single shot, or an older build. */
+  /** Returns the evidence in these readings; empty for a single shot. */
   public static Optional<WarmUpStats> of(Readings readings) {
     if (!readings.has(Metric.WARM_UP_NS)) {
       return Optional.empty();

@@ -9,7 +9,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.results.Metric;
 
 /**
  * Opens the log under test and runs it until its code is JIT-compiled. Not thread-safe; single use.
@@ -128,7 +127,6 @@ final class Warmer {
   /** Counts a metered iteration as part of the warm-up. */
   void add(Sample iteration) {
     spentNs += iteration.work().activeNs();
-    cutShort |= rules.compatible() && iteration.readings().count(Metric.ENDED_AT_BYTES) == 1;
   }
 
   private LoadedLog open(Assignment which) throws IOException, InterruptedException {
@@ -137,13 +135,14 @@ final class Warmer {
     } else {
       System.setProperty(Logs.EXPECTED_BYTES, Long.toString(which.warmUpBytes() + which.bytes()));
     }
-    TrialRules own = rules.withPoolsValues(rules.poolsValues() && usesStore());
     if (which.equals(assignment)) {
-      return LoadedLog.open(which, own, opener, watchdog, commits, Integer.MAX_VALUE);
+      return LoadedLog.open(
+          which, rules, opener, usesStore(), watchdog, commits, Integer.MAX_VALUE);
     }
     TrialRules single =
-        own.withScenario(rules.scenario().onShards(1)); // all shards run the same code
-    return LoadedLog.open(which, single, opener, watchdog, commits, ScratchLog.MAX_RECORD_BYTES);
+        rules.withScenario(rules.scenario().onShards(1)); // all shards run the same code
+    return LoadedLog.open(
+        which, single, opener, usesStore(), watchdog, commits, ScratchLog.MAX_RECORD_BYTES);
   }
 
   private boolean usesStore() {

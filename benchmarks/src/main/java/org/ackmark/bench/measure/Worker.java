@@ -29,8 +29,8 @@ import tools.jackson.databind.JsonNode;
  * process, and runs {@link WorkerLoop}. Not thread-safe.
  *
  * <p>Each request is one line of JSON on the child's standard input. Each response is one line of
- * JSON with the fields {@code failure} and {@code result}. The child may be an earlier release of
- * Ackmark, which uses the same protocol.
+ * JSON with the fields {@code failure} and {@code result}. The child may be another build of
+ * Ackmark, so a change of these lines needs a new {@code BuildProtocol}.
  */
 public final class Worker implements AutoCloseable {
   private static final String ANSWER_START = "{\"failure\":";

@@ -24,7 +24,6 @@ public final class WriterGroup {
   private final AtomicLong seeds;
   private final BurstClock bursts = new BurstClock();
   private final BreakdownRecorder breakdown; // null for a plain load
-  private final boolean repeatsRecord;
   private final boolean poolsValues;
   private final BusiestThread busiest = new BusiestThread();
   private final List<Writer> writers = new CopyOnWriteArrayList<>();
@@ -34,18 +33,12 @@ public final class WriterGroup {
   private volatile CompletableFuture<Void> start = CompletableFuture.completedFuture(null);
 
   /** Creates a closed group without writers. */
-  public WriterGroup(int recordBytes, boolean repeatsRecord) {
-    this(recordBytes, repeatsRecord, false, Scenario.PLAIN, 0, Integer.MAX_VALUE);
+  public WriterGroup(int recordBytes, boolean poolsValues) {
+    this(recordBytes, poolsValues, Scenario.PLAIN, 0, Integer.MAX_VALUE);
   }
 
   /** Mixed sizes replace {@code recordBytes}, but are cut to {@code maxBytes}. */
-  WriterGroup(
-      int recordBytes,
-      boolean repeatsRecord,
-      boolean poolsValues,
-      Scenario scenario,
-      long seed,
-      int maxBytes) {
+  WriterGroup(int recordBytes, boolean poolsValues, Scenario scenario, long seed, int maxBytes) {
     this.poolsValues = poolsValues;
     this.sizes = scenario.sizes();
     this.sizesBytes =
@@ -59,7 +52,6 @@ public final class WriterGroup {
         sizes == null && scenario.background() == null
             ? null
             : new BreakdownRecorder(scenario, bursts);
-    this.repeatsRecord = repeatsRecord;
   }
 
   /** Adds a writer, whose times are service times. */
@@ -80,7 +72,7 @@ public final class WriterGroup {
 
   /** Returns records for a thread that sends, but has no writer of its own. */
   public Records records() {
-    return new Records(sizesBytes, draws(seeds.getAndIncrement()), repeatsRecord, poolsValues);
+    return new Records(sizesBytes, draws(seeds.getAndIncrement()), poolsValues);
   }
 
   /** Returns the indexes of record sizes that a seed gives. Not thread-safe. */

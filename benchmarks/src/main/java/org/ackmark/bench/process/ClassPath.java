@@ -4,8 +4,6 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Holds the plugins of this JVM, each with a class loader of its own. Every JVM that Ackmark starts
@@ -72,13 +70,5 @@ public final class ClassPath {
 
   private static List<Path> paths(List<String> words) {
     return words.stream().map(Path::of).toList();
-  }
-
-  /** Returns the class path for a build of Ackmark that expects its plugins there. */
-  public static String with(String build) {
-    Stream<String> places =
-        plugins().stream().flatMap(plugin -> plugin.places().stream()).map(Path::toString);
-    return Stream.concat(Stream.of(build), places.distinct())
-        .collect(Collectors.joining(File.pathSeparator));
   }
 }

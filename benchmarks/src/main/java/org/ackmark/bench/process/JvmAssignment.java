@@ -1,25 +1,12 @@
 package org.ackmark.bench.process;
 
-import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
-
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Optional;
 import org.ackmark.results.json.PlainJson;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Passes benchmark parameters to a child JVM as JSON in a system property. */
 public final class JvmAssignment {
   private static final String PROPERTY = "ackmark.assignment";
-
-  /**
-   * Leaves out null values, so that builds without support for newer fields can be measured too.
-   */
-  private static final JsonMapper JSON =
-      PlainJson.MAPPER
-          .rebuild()
-          .changeDefaultPropertyInclusion(_ -> JsonInclude.Value.construct(NON_NULL, NON_NULL))
-          .build();
 
   private JvmAssignment() {}
 
@@ -30,7 +17,7 @@ public final class JvmAssignment {
   /** Returns the JVM argument that sets another property. */
   public static String argument(String property, Record assignment) {
     try {
-      return "-D" + property + "=" + JSON.writeValueAsString(assignment);
+      return "-D" + property + "=" + PlainJson.MAPPER.writeValueAsString(assignment);
     } catch (JacksonException e) {
       throw new IllegalStateException(
           "could not serialise the benchmark parameters: " + e.getMessage(), e);
@@ -49,7 +36,7 @@ public final class JvmAssignment {
 
   public static <T extends Record> T parse(String json, Class<T> type) {
     try {
-      return JSON.readValue(json, type);
+      return PlainJson.MAPPER.readValue(json, type);
     } catch (JacksonException e) {
       throw new IllegalArgumentException(PROPERTY + ": " + e.getOriginalMessage(), e);
     }

@@ -106,7 +106,7 @@ final class Overrides {
     List<YamlNode> items = list.items().stream().map(item -> turnedInto(benchmark, item)).toList();
     Mapping others = overrides.without(BENCHMARK);
     others.entries().forEach((key, entry) -> requireReader(key, entry, items));
-    // Beside commits, puts keep their one size: released baselines were measured like this.
+    // Beside commits, puts keep their one size: stored baselines know their points by it.
     Mapping ofPuts =
         items.stream().anyMatch(Overrides::commits) ? others.without("recordSizes") : others;
     // The lone put is a column beside the load that the user changes.

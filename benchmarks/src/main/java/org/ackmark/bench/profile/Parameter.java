@@ -174,7 +174,7 @@ public record Parameter<T>(
           BURSTS,
           BACKGROUND);
 
-  /** Released versions store these at their defaults too. */
+  /** These are stored at their defaults too, because baselines know their points by them. */
   private static final List<Parameter<?>> ALWAYS_STORED =
       List.of(RECORD_BYTES, KEYS, GET_PERCENT, LOG_BYTES, BACKGROUND_WRITER, WRITERS);
 

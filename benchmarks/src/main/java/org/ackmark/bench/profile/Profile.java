@@ -310,7 +310,6 @@ public record Profile(
     return tree;
   }
 
-  /** A resumed run must have an equal tree, so a third-party log keeps its released form. */
   private static Map<String, Object> variant(ProfileEntry entry) {
     WalOptions options = MeasuredLog.storedOptions(entry.log());
     Map<String, Object> tree = new LinkedHashMap<>();

@@ -4,13 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.zip.ZipFile;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.Heap;
@@ -19,14 +17,10 @@ import org.ackmark.bench.measure.Worker;
 import org.ackmark.bench.process.BuildStep;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.ClassPath;
-import org.ackmark.bench.profile.Point;
-import org.ackmark.bench.replicas.spec.Placement;
-import org.ackmark.bench.session.MeasurementMethod;
 import org.ackmark.bench.session.RunConsole;
 import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.Arm;
 import org.ackmark.results.Run;
-import org.ackmark.results.ThreadKind;
 
 /**
  * Manages the worker JVMs of a benchmark run. A worker is a child process that runs JMH.
@@ -42,8 +36,7 @@ final class ArmHosts implements AutoCloseable {
   private final List<Arm> arms = new ArrayList<>();
 
   private final WarmWorkers reused;
-  private JvmReuse reuse; // as planned, unless a build turns out to be too old for that
-  private boolean warmInTurns = true;
+  private final JvmReuse reuse;
 
   private ArmHosts(JvmReuse reuse) {
     this.reuse = reuse;
@@ -57,7 +50,7 @@ final class ArmHosts implements AutoCloseable {
   /**
    * Finds or compiles the builds. Their JVMs start with the first request.
    *
-   * @throws UsageException if one of them is too old for the profile
+   * @throws UsageException if one of them has another {@link BuildProtocol}
    */
   static ArmHosts of(RunPlan plan, RunConsole console) throws IOException, InterruptedException {
     Optional<LogBuilds> logs = plan.builds();
@@ -70,12 +63,6 @@ final class ArmHosts implements AutoCloseable {
         builds.put(against, against == null ? ArmBuild.own() : ArmBuild.of(against, console));
       }
       ArmBuild build = builds.get(against);
-      if (!build.can.contains(BuildProtocol.TRADEOFFS)
-          && plan.profile().points().stream().anyMatch(ArmHosts::needsTradeoffs)) {
-        throw new UsageException(
-            "the build '%s' has neither puts by callback nor the placement 'loopback'; compare with a newer build, or use the profile gate"
-                .formatted(against));
-      }
       List<String> jvmArguments = new ArrayList<>();
       arm.handicap().map(Handicap::jvmArgument).ifPresent(jvmArguments::add);
       boolean base = arm.role() != Arm.Role.CANDIDATE;
@@ -85,21 +72,15 @@ final class ArmHosts implements AutoCloseable {
       all.hosts.put(
           arm.name(),
           new ArmHost(new Worker(build.classPath(), HostMain.class), jvmArguments, heap));
-      all.kept.put(
-          arm.name(), WarmWorkers.ofBuild(build.classPath(), HostMain.class, heap, jvmArguments));
-      if (!build.can.contains(BuildProtocol.RULES)) {
-        all.reuse = new JvmReuse(MeasurementMethod.OLDER_BUILD, plan.profile());
+      if (plan.question().blocksPerJvm() > 1) {
+        all.kept.put(
+            arm.name(), WarmWorkers.ofBuild(build.classPath(), HostMain.class, heap, jvmArguments));
       }
-      all.warmInTurns &= build.can.contains(BuildProtocol.WARM_UP_IN_TURNS);
       String handicap = arm.handicap().map(Handicap::text).orElse(null);
       all.arms.add(
           logs.map(both -> base ? both.base() : both.candidate())
               .map(log -> new Arm(arm.name(), arm.role(), log.title(), handicap, log.git()))
               .orElse(new Arm(arm.name(), arm.role(), build.title(), handicap, build.git())));
-    }
-    boolean armsKeepJvms = plan.question().blocksPerJvm() > 1;
-    if (!armsKeepJvms || all.reuse.method() == MeasurementMethod.OLDER_BUILD) {
-      all.kept.clear();
     }
     if (plan.arms().isEmpty()) {
       all.hosts.put(null, new ArmHost(Worker.of(HostMain.class), List.of(), heap));
@@ -118,11 +99,6 @@ final class ArmHosts implements AutoCloseable {
         .filter(Objects::nonNull)
         .distinct()
         .forEach(ArmBuild::require);
-  }
-
-  private static boolean needsTradeoffs(Point point) {
-    return (point.benchmark().usesStore() && point.threadKind() == ThreadKind.CALLBACKS)
-        || point.log().replication().filter(on -> on.placement() == Placement.LOOPBACK).isPresent();
   }
 
   static String title(Run.Git git) {
@@ -144,11 +120,6 @@ final class ArmHosts implements AutoCloseable {
 
   List<Arm> arms() {
     return List.copyOf(arms);
-  }
-
-  /** Returns whether all builds can take turns in their warm-up. */
-  boolean warmInTurns() {
-    return warmInTurns;
   }
 
   JvmReuse reuse() {
@@ -195,7 +166,7 @@ final class ArmHosts implements AutoCloseable {
    * @param title name of the build, for people
    * @param git its commit; null if that is not known
    */
-  private record ArmBuild(String title, Run.Git git, String classPath, Set<BuildProtocol> can) {
+  private record ArmBuild(String title, Run.Git git, String classPath) {
     private static final Path ARMS = Path.of("benchmarks", "target", "arms");
     private static final Path JAR = Path.of("benchmarks", "target", "launcher", "ackmark.jar");
     private static final int SHORT_HASH = 12;
@@ -205,8 +176,7 @@ final class ArmHosts implements AutoCloseable {
       return new ArmBuild(
           git == null ? Checkout.version() : ArmHosts.title(git),
           git,
-          System.getProperty("java.class.path"),
-          EnumSet.allOf(BuildProtocol.class));
+          System.getProperty("java.class.path"));
     }
 
     /**
@@ -264,10 +234,8 @@ final class ArmHosts implements AutoCloseable {
     }
 
     private static ArmBuild of(String title, Run.Git git, Path jar) {
-      Set<BuildProtocol> can = BuildProtocol.of(jar);
-      String classPath =
-          can.contains(BuildProtocol.PLUGINS) ? jar.toString() : ClassPath.with(jar.toString());
-      return new ArmBuild(title, git, classPath, can);
+      BuildProtocol.requireSame(title, jar);
+      return new ArmBuild(title, git, jar.toString());
     }
 
     private static void unpack(Path checkout, String commit, Path folder)

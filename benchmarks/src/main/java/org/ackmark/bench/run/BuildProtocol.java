@@ -1,51 +1,45 @@
 package org.ackmark.bench.run;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.Set;
-import java.util.jar.JarFile;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Arrays;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.ackmark.bench.input.UsageException;
 
 /**
- * What another build of Ackmark can do for {@code run --against}. Each number includes those before
- * it. A jar states its number in its manifest; raise it in the POM when you add one here.
+ * Checks that another build of Ackmark can be measured beside this one. Each build holds a number
+ * in {@code protocol.txt}, and only builds with the same number are compared.
+ *
+ * <p>Raise the number when you change what one build needs of the other: the names of {@link
+ * HostMain}, {@code MeterProfiler} and the JMH benchmarks, the JSON of {@code Assignment} and
+ * {@code TrialRules}, the worker's requests, the files that a trial leaves, or the way of taking
+ * turns.
  */
-enum BuildProtocol {
-  /** It loads third-party logs apart from its own classes. */
-  PLUGINS(1, "process/PluginLoader"),
-  /** It follows {@code TrialRules}. */
-  RULES(2, "measure/TrialRules"),
-  /** It has the loads and the placement of the profile tradeoffs. */
-  TRADEOFFS(3, "run/Rehearsal"),
-  WARM_UP_IN_TURNS(4, "run/StoppingRule");
+final class BuildProtocol {
+  static final String FILE = "org/ackmark/bench/run/protocol.txt";
 
-  private final int number;
+  private BuildProtocol() {}
 
-  /** The class that shows it in a jar of version 1.0.0 or older, which states nothing. */
-  private final String formerClass;
-
-  BuildProtocol(int number, String formerClass) {
-    this.number = number;
-    this.formerClass = formerClass;
-  }
-
-  static Set<BuildProtocol> of(Path file) {
-    try (JarFile jar = new JarFile(file.toFile())) {
-      Optional<Integer> stated =
-          Optional.ofNullable(jar.getManifest())
-              .map(it -> it.getMainAttributes().getValue("Ackmark-Protocol"))
-              .map(Integer::valueOf);
-      return Stream.of(values())
-          .filter(it ->
-              stated
-                  .map(number -> number >= it.number)
-                  .orElse(jar.getEntry("org/ackmark/bench/" + it.formerClass + ".class") != null))
-          .collect(Collectors.toSet());
-    } catch (IOException | NumberFormatException e) {
-      throw new UsageException(file + " can't be read as a jar: " + e.getMessage(), e);
+  /**
+   * Requires that the build in a jar has the number of this one.
+   *
+   * @param build its name, for people
+   * @throws UsageException if it has another number or none, or the file is no jar
+   */
+  static void requireSame(String build, Path jar) {
+    try (ZipFile other = new ZipFile(jar.toFile());
+        InputStream own = BuildProtocol.class.getResourceAsStream("/" + FILE)) {
+      ZipEntry number = other.getEntry(FILE);
+      if (number == null
+          || !Arrays.equals(own.readAllBytes(), other.getInputStream(number).readAllBytes())) {
+        throw new UsageException(
+            "the build '%s' starts its measurements differently from this one, so the two can't take turns; measure each with its own ackmark, and use ackmark compare"
+                .formatted(build));
+      }
+    } catch (IOException e) {
+      throw new UsageException(jar + " can't be read as a jar: " + e.getMessage(), e);
     }
   }
 }

@@ -107,7 +107,7 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes, long likelyBytes)
     for (PlannedObservation planned : schedule.observations()) {
       Point point = planned.point();
       List<Object> folder = Arrays.asList(planned.arm(), new LogFiles(point.log()).folderName());
-      byFolder.merge(folder, CostModel.stockBytes(point, limits, planned.arm() != null), Math::max);
+      byFolder.merge(folder, CostModel.stockBytes(point, limits), Math::max);
     }
     return byFolder.values().stream().mapToDouble(Double::doubleValue).sum();
   }
@@ -244,18 +244,18 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes, long likelyBytes)
       return point.benchmark().writesLog()
           ? files.deviceFactor() * limits.bytes()
               + files.warmUpDeviceBytes(
-                  new LogSpace(point, limits, false).warmUpBytes(freshJvm),
+                  new LogSpace(point, limits).warmUpBytes(freshJvm),
                   limits.bytes(),
                   point.recordBytes(),
                   point.writers())
           : 0;
     }
 
-    private static double stockBytes(Point point, Limits limits, boolean compared) {
+    private static double stockBytes(Point point, Limits limits) {
       if (!point.log().recycles()) {
         return 0;
       }
-      long stored = new LogSpace(point, limits, compared).maxBytes();
+      long stored = new LogSpace(point, limits).maxBytes();
       double spare =
           (double) SPARE_SEGMENTS
               * point.log().shards()

@@ -52,9 +52,6 @@ record JvmReuse(MeasurementMethod method, Profile profile) {
   /** Returns the method of one point. A recovery or a snapshot needs a cold JVM. */
   MeasurementMethod methodOf(Point point) {
     boolean replicated = point.log().replication().isPresent();
-    if (method == MeasurementMethod.OLDER_BUILD) {
-      return method;
-    }
     if (point.benchmark().needsFiles() || (method == MeasurementMethod.JVM_PER_LOG && replicated)) {
       return MeasurementMethod.FORKED;
     }

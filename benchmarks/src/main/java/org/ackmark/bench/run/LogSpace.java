@@ -17,11 +17,8 @@ import org.ackmark.wal.spi.LogProvider;
 /**
  * Computes the peak disk space that a log needs during one measurement. For a log that is truncated
  * as it runs, the space is independent of throughput and duration.
- *
- * @param compatible whether to follow older Ackmark builds, which do not truncate a log that never
- *     syncs
  */
-record LogSpace(Point point, Limits limits, boolean compatible) {
+record LogSpace(Point point, Limits limits) {
   /** Log bytes of a record beside its value: key, headers of record and entry, padding. */
   private static final long BYTES_BESIDE_VALUE = 128;
 
@@ -59,7 +56,7 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
   /** Returns the disk space that an observation needs for its log, and for other files. */
   static Stream<LogFiles.Need> needs(PlannedObservation subject, Limits limits) {
     Point point = subject.point();
-    long logBytes = new LogSpace(point, limits, subject.arm() != null).maxBytes();
+    long logBytes = new LogSpace(point, limits).maxBytes();
     long background = point.value(Parameter.BACKGROUND_WRITER) > 0 ? BACKGROUND_BYTES : 0;
     long snapshots =
         2
@@ -151,11 +148,10 @@ record LogSpace(Point point, Limits limits, boolean compatible) {
     }
     long stored = storedBytes(point);
     long loaded = limits.bytes() + warmUpBytes(false);
-    boolean cleaned = isCleaned(point) && !(compatible && point.log().syncsOnlyOnRequest());
     long inFlight = point.writers() * point.recordBytes();
     return switch (point.benchmark()) {
       case COMMIT, APPEND ->
-          cleaned
+          isCleaned(point)
               ? Math.clamp(2 * inFlight, new LogFiles(point.log()).cleanedBytes(loaded), loaded)
               : loaded;
       case STORE_PUT, STORE_MIX -> loaded + stored;

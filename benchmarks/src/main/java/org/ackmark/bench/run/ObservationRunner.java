@@ -24,7 +24,6 @@ import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Floors;
-import org.ackmark.bench.session.MeasurementMethod;
 import org.ackmark.bench.session.ObservationFactory;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;
@@ -167,9 +166,7 @@ record ObservationRunner(
   }
 
   private boolean warmsInTurns(PlannedObservation subject) {
-    return subject.inTurns()
-        && arms.warmInTurns()
-        && profile.limits().warmUpOf(subject.point()).automatic();
+    return subject.inTurns() && profile.limits().warmUpOf(subject.point()).automatic();
   }
 
   /** Arms that take turns can't extend their windows, so the probe says how long a p99 takes. */
@@ -213,8 +210,7 @@ record ObservationRunner(
       throws IOException {
     Instant startedAt = Instant.now();
     Path folder = recording.folder(folderName);
-    long logBytes =
-        new LogSpace(subject.point(), profile.limits(), besideOlderBuild()).likelyBytes(floors);
+    long logBytes = new LogSpace(subject.point(), profile.limits()).likelyBytes(floors);
     return new Preparation(folder, subject.files().prepare(folder, logBytes), logBytes, startedAt);
   }
 
@@ -230,12 +226,11 @@ record ObservationRunner(
     ArmHost host = arms.of(subject);
     WarmUp warmUp =
         arms.reuse().warmUp(subject.point(), profile.limitsOf(subject.point()), host.isFresh());
-    long warmUpNs =
-        besideOlderBuild() ? warmUp.expectedNs(subject.log(), true) : warmUp.lastIterationNs();
     Assignment assignment =
         assignment(subject, files, table, host.isFresh(), iterationNs, recording.results().path());
     JmhFork fork = new JmhFork(host, resultFile, outputFile, files.logBytes);
-    JmhFork.Iterations iterations = new JmhFork.Iterations(warmUpNs, iterationNs, takers);
+    JmhFork.Iterations iterations =
+        new JmhFork.Iterations(warmUp.lastIterationNs(), iterationNs, takers);
     TrialResult result = fork.run(subject.point(), assignment, rules(subject, warmUp), iterations);
     result = ObservationFactory.examined(result, files.log, files.folder, recording.results());
     if (table == null && subject.point().hasFault()) {
@@ -262,28 +257,21 @@ record ObservationRunner(
   }
 
   private TrialRules rules(PlannedObservation subject, WarmUp warmUp) throws IOException {
-
     Scenario scenario = subject.point().scenario();
-    LogSpace space = new LogSpace(subject.point(), profile.limits(), false);
+    LogSpace space = new LogSpace(subject.point(), profile.limits());
     TrialRules rules =
         TrialRules.of(warmUp, LogSpace.isCleaned(subject.point()))
             .with(scenario, recording.run().seed(), recording.backgroundFolder(scenario))
-            .withPoolsValues(subject.arm() == null)
             .withWarmsInTurns(warmsInTurns(subject))
             .withPaysWriteBack(subject.arm() == null && space.paysWriteBack())
             .withRoomRecords(space.roomRecords())
             .withRecordsPerSnapshot(space.roomRecords() > 0 ? space.recordsPerSnapshot() : 0);
     long minOperations = WindowCost.minOperations(subject.point(), arms.reuse());
     return switch (arms.reuse().methodOf(subject.point())) {
-      case OLDER_BUILD -> TrialRules.compatibleFor(subject.log());
       case INTERLEAVED -> rules;
       case SHARED_JVM -> rules.rehearsedWith(minOperations);
       default -> rules.withMinOperations(minOperations);
     };
-  }
-
-  private boolean besideOlderBuild() {
-    return arms.reuse().method() == MeasurementMethod.OLDER_BUILD;
   }
 
   private Assignment assignment(
@@ -305,8 +293,7 @@ record ObservationRunner(
         Math.toIntExact(point.value(Parameter.KEYS)),
         Math.toIntExact(point.value(Parameter.GET_PERCENT)),
         point.value(Parameter.LOG_BYTES),
-        new LogSpace(point, limits, besideOlderBuild()).warmUpBytes(freshJvm)
-            * point.log().replicas(),
+        new LogSpace(point, limits).warmUpBytes(freshJvm) * point.log().replicas(),
         limits.bytes() * point.log().replicas() - point.scenario().backgroundBytes(windowNs),
         table == null ? null : table.toString());
   }

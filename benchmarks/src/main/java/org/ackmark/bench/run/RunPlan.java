@@ -125,7 +125,7 @@ record RunPlan(
           .flatMap(log -> foreign.get(log).tunings().stream())
           .forEach(tuning -> named.add(tuning.name()));
     }
-    if (!choice.arms().isEmpty()) { // builds take short turns, and an older one can't clean a store
+    if (!choice.arms().isEmpty()) { // builds take short turns, which a sustained window can't
       read = read.withLimits(read.limits().withSustainNs(0));
     }
     Profile asked = read.withForeignLogs(foreign.values()).onlyVariants(named);
@@ -320,7 +320,7 @@ record RunPlan(
   /** Returns whether some rate lasts only if its window waits for the disks. */
   boolean paysWriteBack() {
     return profile.points().stream()
-        .anyMatch(it -> new LogSpace(it, profile.limits(), false).paysWriteBack());
+        .anyMatch(it -> new LogSpace(it, profile.limits()).paysWriteBack());
   }
 
   JvmReuse reuse() {

@@ -72,7 +72,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     profile.put("disturbedInTurnsAbovePercent", Disturbance.MAX_TIME_SLICED_PERCENT);
     plan.question().putInto(profile);
     plan.request().putInto(profile);
-    MeasurementMethod method = (hosts == null ? plan.reuse() : hosts.reuse()).method();
+    MeasurementMethod method = plan.reuse().method();
     int version = method.version(plan.profile().points().stream().map(it -> it.log()).toList());
     return new Identity(version, plan.profile().name(), profile, plan.schedule().seed());
   }
@@ -122,13 +122,6 @@ sealed class RunSession implements Experiment permits CostAndLoss {
   @Override
   public List<Arm> arms(RunConsole console) throws IOException, InterruptedException {
     hosts = ArmHosts.of(plan, console);
-    if (hosts.reuse().method() == MeasurementMethod.OLDER_BUILD) {
-      console
-          .notes()
-          .println(
-              "for a fair comparison with an older build, all builds are measured with a fixed"
-                  + " warm-up and identical records");
-    }
     return hosts.arms();
   }
 

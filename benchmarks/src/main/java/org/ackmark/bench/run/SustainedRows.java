@@ -53,7 +53,7 @@ record SustainedRows(FollowUp followUp) {
     long allNs =
         Math.max(limits.sustainNs(), MAX_STRETCH * Math.min(limits.sustainNs(), UNPLANNED_NS));
     double neededNs =
-        1e9 * SNAPSHOTS * new LogSpace(point, limits, false).recordsPerSnapshot() / perSecond;
+        1e9 * SNAPSHOTS * new LogSpace(point, limits).recordsPerSnapshot() / perSecond;
     long eachNs = Math.clamp((long) neededNs, allNs / MAX_STRETCH, allNs);
     return Collections.nCopies((int) Math.min(MAX_RUNS, allNs / eachNs), eachNs);
   }

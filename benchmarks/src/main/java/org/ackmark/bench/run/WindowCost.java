@@ -49,7 +49,7 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
         point.writers() == 1 && point.benchmark().usesStore() ? Quantile.P50 : Quantile.P99;
     // The table pools the blocks, of which a third may be left out.
     long share = Math.ceilDiv(shown.minCount(), Math.ceilDiv(2 * profile.blocks(), 3));
-    return Math.max(share, new LogSpace(point, profile.limits(), false).minRecords());
+    return Math.max(share, new LogSpace(point, profile.limits()).minRecords());
   }
 
   /** Returns by how much a window of this length is extended for its {@link #minOperations}. */
@@ -169,6 +169,6 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
   }
 
   private LogSpace space() {
-    return new LogSpace(point, reuse.profile().limits(), false);
+    return new LogSpace(point, reuse.profile().limits());
   }
 }

@@ -33,11 +33,6 @@ public enum MeasurementMethod {
   /** Several builds run side by side, in alternating time slices. */
   INTERLEAVED(27, 35),
 
-  /**
-   * Like {@link #INTERLEAVED}, with the fixed warm-up and identical records of an early release.
-   */
-  OLDER_BUILD(28, 36),
-
   /** Records are sent on a schedule, by {@code load}. */
   OPEN_LOOP(39, 39),
 

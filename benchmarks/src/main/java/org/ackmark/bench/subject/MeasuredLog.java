@@ -13,9 +13,8 @@ import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
 
 /**
- * Specifies which log a benchmark JVM must open, and where it must write the latency histograms.
- * Other Ackmark builds read this record as JSON, so its fields must not change. To query the
- * properties of the log, use {@link #spec} rather than the fields. Immutable.
+ * Specifies which log a benchmark JVM must open, and where it must write the latency histograms. To
+ * query the properties of the log, use {@link #spec} rather than the fields. Immutable.
  *
  * @param options the variant and settings of a built-in log; for any other log, the placeholder
  *     that {@link #storedOptions} returns
@@ -56,9 +55,8 @@ public record MeasuredLog(
   }
 
   /**
-   * Returns the options that released formats hold for a log: this record, and the profile of a
-   * stored run. They require options of every log. A third-party log or an engine gets those of the
-   * most similar variant, from which a released build derives the level.
+   * Returns the options of a log. A third-party log or an engine has none, and gets those of the
+   * most similar variant. They count in the hash of a profile, by which its baseline is found.
    */
   public static WalOptions storedOptions(LogSpec log) {
     return log.options()

@@ -11,11 +11,13 @@ import java.util.stream.Stream;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.ClosedLoop;
 import org.ackmark.bench.measure.Trial;
+import org.ackmark.bench.measure.TrialRules;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.process.JavaCommand;
-import org.ackmark.bench.process.JvmAssignment;
 import org.ackmark.bench.subject.CopiedByte;
 import org.ackmark.bench.subject.Handicap;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.json.PlainJson;
 import org.ackmark.results.latency.Timing;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,9 +27,13 @@ class HandicapIT {
 
   /** Opens a store as a benchmark does, and returns how long a put took after the action. */
   private static long putNs(String variant, String directory, Runnable action) throws Exception {
-    String argument =
-        JvmAssignment.argument(Assignment.byHand(variant, "none", directory, 64, 1, 1, 0, 0));
-    System.setProperty("ackmark.assignment", argument.substring(argument.indexOf('=') + 1));
+    System.setProperty(
+        "ackmark.assignment",
+        PlainJson.MAPPER.writeValueAsString(
+            Assignment.byHand(variant, "none", directory, 64, 1, 1, 0, 0)));
+    System.setProperty(
+        TrialRules.PROPERTY,
+        PlainJson.MAPPER.writeValueAsString(TrialRules.of(WarmUp.NONE, false)));
     HarnessState state = new HarnessState();
     state.openTrial(null, null, new ClosedLoop(ThreadKind.PLATFORM, 1, "store-put"));
     try (Trial trial = state.trial()) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole trials in this JVM. No watchdog may end it, so the tests have a timeout instead. */
@@ -41,23 +41,11 @@ class TrialIT {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @CsvSource({
-    "PLATFORM, false",
-    "VIRTUAL, false",
-    "CALLBACKS, false",
-    "EVENT_LOOP, false",
-    "CALLBACKS, true"
-  })
-  void shouldWriteCompressibleRecordsOnlyBesideAnOlderBuild(ThreadKind kind, boolean compatible)
-      throws Exception {
+  @EnumSource(ThreadKind.class)
+  void shouldNotWriteCompressibleRecords(ThreadKind kind) throws Exception {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (Trial trial =
-            open(
-                Variant.GROUP,
-                kind,
-                8,
-                rules(WarmUp.NONE, false, 1_000, compatible),
-                PosixDisk::new);
+            open(Variant.GROUP, kind, 8, rules(WarmUp.NONE, false, 1_000), PosixDisk::new);
         OutputStream out = new DeflaterOutputStream(packed)) {
       trial.measure(trial.load(), 200 * MS, false);
       assertEquals(
@@ -67,7 +55,7 @@ class TrialIT {
               .log()
               .replay(1, 1_000, (_, record) -> Channels.newChannel(out).write(record)));
     }
-    assertEquals(compatible, 1_000 * 1024.0 / packed.size() > 1.1);
+    assertTrue(1_000 * 1024.0 / packed.size() <= 1.1);
   }
 
   @ParameterizedTest
@@ -78,7 +66,7 @@ class TrialIT {
             Variant.SYNC,
             ThreadKind.PLATFORM,
             1,
-            rules(WarmUp.NONE, true, minOperations, false),
+            rules(WarmUp.NONE, true, minOperations),
             slow(5))) {
       Sample sample = trial.measure(trial.load(), 50 * MS, false);
       assertEquals(minOperations > 0, sample.work().commits() >= 200);
@@ -94,7 +82,7 @@ class TrialIT {
             Variant.BUFFERED,
             ThreadKind.CALLBACKS,
             8,
-            rules(WarmUp.NONE, cleans, 20_000, false),
+            rules(WarmUp.NONE, cleans, 20_000),
             slow(10))) {
       Wal log = trial.target().log();
       while (log.appendedLsn() < 20_000) {
@@ -119,19 +107,16 @@ class TrialIT {
           return new PosixDisk(path);
         };
     try (Trial trial =
-        open(
-            Variant.SYNC_FULL, ThreadKind.PLATFORM, 1, rules(WarmUp.AUTO, true, 0, false), disks)) {
+        open(Variant.SYNC_FULL, ThreadKind.PLATFORM, 1, rules(WarmUp.AUTO, true, 0), disks)) {
       WarmUpStats warmth = trial.measure(trial.load(), 50 * MS, false).warmth();
       assertTrue(warmth.warmUpCommits() > trial.target().log().appendedLsn(), warmth::toString);
       assertFalse(Files.exists(scratch.getFirst().getParent()));
     }
   }
 
-  private static TrialRules rules(
-      WarmUp warmUp, boolean cleans, long minOperations, boolean compatible) {
+  private static TrialRules rules(WarmUp warmUp, boolean cleans, long minOperations) {
     return TrialRules.of(warmUp, cleans)
         .withMinOperations(minOperations)
-        .withCompatible(compatible)
         .withStuckAfterNs(TimeUnit.DAYS.toNanos(1));
   }
 

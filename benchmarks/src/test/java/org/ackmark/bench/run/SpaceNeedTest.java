@@ -34,7 +34,7 @@ class SpaceNeedTest {
     Profile quick = ProfileReader.read("quick", List.of(overrides));
     return quick.points().stream()
         .filter(point -> point.log().hasFiles())
-        .mapToLong(point -> new LogSpace(point, quick.limits(), false).maxBytes())
+        .mapToLong(point -> new LogSpace(point, quick.limits()).maxBytes())
         .sum();
   }
 

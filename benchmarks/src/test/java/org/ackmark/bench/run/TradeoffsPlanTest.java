@@ -117,7 +117,7 @@ class TradeoffsPlanTest {
   void shouldLengthenOnlyTheWindowsOfALargeStoreToASnapshot() {
     for (String size : List.of("1KiB", "16KiB")) {
       Profile profile = plan("workloads.recordBytes=" + size).profile();
-      long records = new LogSpace(profile.points().getLast(), profile.limits(), false).minRecords();
+      long records = new LogSpace(profile.points().getLast(), profile.limits()).minRecords();
       assertEquals(size.equals("16KiB"), records > 4096, size);
     }
   }

@@ -67,7 +67,7 @@ public final class BenchmarkLoad implements CommitTarget {
   private final RecordScript script;
   private final Writers writers;
   private final Consumer<Commit> commits;
-  private final WriterGroup group = new WriterGroup(1, /* repeatsRecord= */ true);
+  private final WriterGroup group = new WriterGroup(1, /* poolsValues= */ false);
   private final Map<Long, Appended> appended = new ConcurrentHashMap<>(); // until they are awaited
   private final LongAccumulator acknowledged = new LongAccumulator(Math::max, 0);
   private final AtomicInteger inFlight = new AtomicInteger();
