@@ -50,7 +50,6 @@ public record CommandLines(Class<?> root, Terminal terminal) {
         parameters.addTo(command);
       }
     }
-    FormerNames.addTo(command);
     if (command.userObject() instanceof AckmarkCommand && command.subcommands().isEmpty()) {
       Map<String, String> codes = new TreeMap<>(Comparator.comparingInt(Integer::parseInt));
       codes.putAll(COMMON_EXIT_CODES);

@@ -52,7 +52,6 @@ public final class OpenLoadOptions extends ParameterOptions {
       description =
           "Maximum number of records in flight. At this limit the sender blocks, and further"
               + " records are sent late (default: 4096, or 64 with virtual or platform threads).")
-  @Formerly("--outstanding")
   private Integer writers;
 
   @Override

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.PlacementOptions;
 import org.ackmark.bench.command.ResultCommand;
@@ -108,7 +107,6 @@ final class StaleCommand extends ResultCommand {
       names = "--samples",
       defaultValue = "500",
       description = "Number of reads for each --after delay (default: ${DEFAULT-VALUE}).")
-  @Formerly("--reads")
   private int reads;
 
   @Option(

@@ -1,6 +1,5 @@
 package org.ackmark.bench.systems;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,10 +49,6 @@ final class ExplainCommand extends ResultCommand {
 
   @Mixin private SystemOptions asked;
 
-  @Option(names = "--dir", hidden = true, description = "Has no effect; released scripts pass it.")
-  @SuppressWarnings("UnusedVariable")
-  private List<Path> directories;
-
   @Option(
       names = "--for",
       paramLabel = "REQUIREMENT",
@@ -64,7 +59,6 @@ final class ExplainCommand extends ResultCommand {
 
   @Override
   protected ExitCode run() {
-    typed().ignore("explain measures no disk", "--dir");
     text = new ExplainText(verbose);
     Optional<StorageSystem> system = asked.system();
     if (requirement != null) {
@@ -97,8 +91,6 @@ final class ExplainCommand extends ResultCommand {
                 .toList(),
             "notInLosses",
             choice.stream().flatMap(it -> it.unheeded().stream()).map(String::valueOf).toList(),
-            "measuredHere", // a released field: Ackmark's own logs, which say nothing of a system
-            List.of(),
             "measured",
             measured),
         choice.isPresent() ? text.settings(choice.get(), measured) : text.system(system, measured));

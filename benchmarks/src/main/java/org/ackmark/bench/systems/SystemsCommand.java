@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.command.ThirdPartyLogOptions;
 import org.ackmark.bench.command.Within;
@@ -31,7 +30,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -69,14 +67,11 @@ public final class SystemsCommand extends ResultCommand {
   private static final String FOLDER = "systems";
   private static final String PAGE = "systems.md";
 
-  /**
-   * Hides {@code --log}: the settings name the logs here, but released scripts may still pass it.
-   */
+  /** Removes {@code --log}, because the settings name the logs here. */
   static final class WithoutLogOption implements IModelTransformer {
     @Override
     public CommandSpec transform(CommandSpec command) {
-      OptionSpec log = command.findOption("--log");
-      return command.remove(log).addOption(log.toBuilder().hidden(true).build());
+      return command.remove(command.findOption("--log"));
     }
   }
 
@@ -133,7 +128,6 @@ public final class SystemsCommand extends ResultCommand {
       names = "--settings",
       paramLabel = "FILE",
       description = "Measure the settings in this YAML file instead of the built-in list.")
-  @Formerly("--file")
   private Path file;
 
   @Option(
@@ -175,7 +169,6 @@ public final class SystemsCommand extends ResultCommand {
   /** Checks the options, and returns the settings that they choose. */
   private List<ListedSetting> plan() {
     systems = systems.stream().map(this::fullName).toList();
-    typed().ignore("the settings name the logs", "--log");
     if (measureNs == null) {
       typed().refuse("needs --measure", "--class");
       typed().ignore("it applies only to --measure", "--fs");

@@ -37,6 +37,16 @@ class GuessesTest {
         "-l                                   | did you mean 'ackmark jmh -l'?",
         "bench                                | did you mean 'run'?",
         "LogBenchmark.commit                  | did you mean 'jmh LogBenchmark.commit'?",
+        "load --duration 9s                   | did you mean '--time'?",
+        "load --outstanding 8                 | did you mean '--writers'?",
+        "tune --budget 9m                     | did you mean '--time'?",
+        "tune --replicas 3                    | did you mean '--quorum'?",
+        "probe --against sync                 | did you mean '--variant'?",
+        "probe --record=4KiB                  | did you mean '--record-bytes'?",
+        "export run --to bmf                  | did you mean '--format'?",
+        "machines run --to csv                | did you mean '--format'?",
+        "systems --file mine.yaml             | did you mean '--settings'?",
+        "quorum stale --reads 7               | did you mean '--samples'?",
         "load --xyzzy                         | the usual ones are --slo, --rate, --variant,"
       })
   void shouldRefuseAGuessAndNameWhatWasMeant(String line, String hint) {

@@ -25,7 +25,7 @@ class ReleasedRunTest {
 
   @Test
   void shouldExportEveryFigureOfAReleasedRun() throws IOException {
-    Invocation export = Invocation.of("export", RUN.toString(), "--to", "benchfmt");
+    Invocation export = Invocation.of("export", RUN.toString(), "--format", "benchfmt");
     assertEquals(0, export.code(), export::err);
     List<String> rates = ratesOfGoodObservations();
     assertEquals(4, rates.size());

@@ -64,7 +64,7 @@ class ResumeOptionsTest {
         "crash quick --states 9    | --states 8      | with --states 9, not with 8",
         "crash quick               | night           | with the extent quick, not with night",
         "tune --rate 1k/s          | --time 9m       | with --time 5m, not with 9m",
-        "tune --rate 1/s --budget 4m | --time 9m     | with --time 4m, not with 9m",
+        "tune --rate 1/s --time 4m   | --time 9m     | with --time 4m, not with 9m",
         "tune --rate 1k/s          | --seed 8        | with --seed 7, not with 8",
         "tune --rate 1k/s          | --out elsewhere | not in elsewhere; omit --out",
         "load --tuned <home>/t.yaml| --json          | with --tuned <home>/t.yaml, but private"
@@ -81,12 +81,12 @@ class ResumeOptionsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "load --rate 20k/s --rate 4k/s   | --rate 20000/s --rate 4k/s --duration 5s",
-        "load --duration=9s --outstanding 8 | --time 9s --writers 8",
+        "load --rate 20k/s --rate 4k/s   | --rate 20000/s --rate 4k/s --time 5s",
+        "load --time=9s --writers 8      | --time 9s --writers 8",
         "load --variant sync --variant group | --variant sync,group",
         "load --rate=20k/s --seed 7      | --rate 20k/s --seed 7 --allow-busy",
         "load --rate 9/s --record-bytes 8B --workload <home>/gone.yaml | --allow-busy",
-        "tune --rate 1k/s --budget 5m    | --budget 300s --rate 1k/s --lose nothing",
+        "tune --rate 1k/s --time 5m      | --time 300s --rate 1k/s --lose nothing",
       })
   void shouldNotRefuseWhatIsSaidAgain(String command, String again) {
     Invocation invocation = resumed(command.strip(), again.strip() + " --dry-run --json");
