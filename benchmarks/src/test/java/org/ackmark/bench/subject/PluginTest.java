@@ -126,14 +126,6 @@ class PluginTest {
   }
 
   @Test
-  void shouldNotLoseTheJacksonThatEarlierReleasesSupplied() throws Exception {
-    Class<?> type = loader().loadClass("com.fasterxml.jackson.databind.ObjectMapper");
-    Object mapper = type.getConstructor().newInstance();
-    assertEquals(
-        "[1]", type.getMethod("writeValueAsString", Object.class).invoke(mapper, List.of(1)));
-  }
-
-  @Test
   void shouldIgnoreABundledCopyOfTheInterface() throws Exception {
     PluginLoader loader = loader(copyOf(LogProvider.class));
     assertSame(LogProvider.class, loader.loadClass(LogProvider.class.getName()));

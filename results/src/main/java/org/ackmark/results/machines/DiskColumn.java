@@ -1,6 +1,5 @@
 package org.ackmark.results.machines;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -88,11 +87,7 @@ public enum DiskColumn {
 
   /** Returns the columns of exported files, including empty ones. */
   public static List<DiskColumn> recorded() {
-    return Stream.of(values())
-        .filter(column -> column.field != null)
-        .sorted(
-            Comparator.comparing(column -> column == RANKED)) // released columns keep their places
-        .toList();
+    return Stream.of(values()).filter(column -> column.field != null).toList();
   }
 
   public String field() {

@@ -158,11 +158,6 @@ public final class SshNode implements AutoCloseable {
     List<String> errors = shell.errors();
     String all = String.join(" ", errors);
     String node = "node %s on %s".formatted(Names.node(host.id()), host.ssh());
-    if (all.contains(
-        "unknown option '--for-one-run'")) { // the words of a release, which can't change
-      throw new UsageException(
-          node + " is an older build of ackmark; install this build there, or use --ssh");
-    }
     String said =
         all.contains(ERROR)
             ? all.substring(all.indexOf(ERROR)).replace(ERROR, "").replaceFirst(" \\(--verb.*", "")
