@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.process.JvmAssignment;
@@ -11,9 +12,11 @@ import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.Breakdown;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class AssignmentTest {
   @Test
@@ -43,6 +46,16 @@ class AssignmentTest {
       assertEquals(log.label(), read.label());
       assertEquals(log.options(), read.options());
     }
+  }
+
+  @Test
+  void shouldNeitherLoseDetailsNorHandThemToTheNextTrial(@TempDir Path folder) throws IOException {
+    Assignment assignment = Assignment.byHand("group", "none", folder.toString(), 1, 1, 1, 0, 0);
+    Breakdown breakdown = new Breakdown(null, new Breakdown.Timeline(1, List.of(7L)), null);
+    Assignment.Details details = new Assignment.Details(List.of(), breakdown);
+    assignment.leave(details);
+    assertEquals(details, assignment.takeDetails());
+    assertEquals(new Assignment.Details(List.of(), Breakdown.NONE), assignment.takeDetails());
   }
 
   @Test
