@@ -46,12 +46,12 @@ public record Finding(
     Checks.present("severity", severity);
     Checks.text("title", title);
     Checks.text("evidence", evidence);
-    fact = fact == null ? OlderFiles.fact(id, title, evidence) : fact;
+    fact = fact == null ? Fact.NONE : fact;
   }
 
   /** Creates a finding about the machine that measures. */
   public Finding(String id, Severity severity, String title, String evidence, String fix) {
-    this(id, severity, title, evidence, fix, null, null);
+    this(id, severity, title, evidence, fix, null, Fact.NONE);
   }
 
   /** Returns the warning that the doctor has not seen a follower's host. */

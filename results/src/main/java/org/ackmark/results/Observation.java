@@ -63,7 +63,7 @@ public record Observation(
     String histogram)
     implements ObservationFields.With {
 
-  /** The knobs by which a third-party log is known: older runs have only the first. */
+  /** The knobs by which a third-party log is known; either is enough. */
   public static final String RIVAL = "rival";
 
   public static final String CODE_VERSION = "codeVersion";
@@ -94,9 +94,6 @@ public record Observation(
     knobs = knobs == null ? Parameters.none() : knobs;
     metrics = checked(metrics);
     checkReasons(status, reason, skipped);
-    if (status == Status.DISTURBED && disturbedBy == null) {
-      disturbedBy = OlderFiles.disturbedBy(reason);
-    }
     checkMeasurements(status, durationNs, cost.commits() != null || !metrics.isEmpty());
   }
 

@@ -61,7 +61,7 @@ public record Readings(Map<Metric, Double> values) {
     return sum;
   }
 
-  /** Returns a copy with the ratios that follow from the counts. Older builds report only some. */
+  /** Returns a copy with the ratios that follow from the counts. */
   public Readings withRatios() {
     double commits = count(Metric.COMMITS);
     double activeNs = count(Metric.ACTIVE_NS);

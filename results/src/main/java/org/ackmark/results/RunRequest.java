@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What the user of a run chose, from which the axis of a sweep follows. It is stored with the run's
- * profile since schema 1.9, but is no part of the profile's hash. Immutable.
+ * profile, but is no part of the profile's hash. Immutable.
  *
  * @param keys the profile's keys that were given a value, such as {@code workloads.quorum}
  * @param listed those of them that were given several
@@ -26,16 +26,15 @@ public record RunRequest(
   public static final RunRequest NONE =
       new RunRequest(List.of(), List.of(), false, List.of(), List.of());
 
+  /** Returns the request of a run; that of a command without a profile is {@link #NONE}. */
   public static RunRequest of(Run run) {
     JsonNode stored = run.profile().path(FIELD);
-    return stored.isObject()
-        ? new RunRequest(
-            texts(stored.path("keys")),
-            texts(stored.path("listed")),
-            stored.path("ownProfile").asBoolean(false),
-            texts(stored.path("disks")),
-            texts(stored.path("earlierRuns")))
-        : OlderFiles.request(run);
+    return new RunRequest(
+        texts(stored.path("keys")),
+        texts(stored.path("listed")),
+        stored.path("ownProfile").asBoolean(false),
+        texts(stored.path("disks")),
+        texts(stored.path("earlierRuns")));
   }
 
   private static List<String> texts(JsonNode list) {

@@ -156,6 +156,13 @@ public final class Samples {
 
   /** Returns the doctor's finding on a disk that receives its syncs. */
   public static Finding durableSyncs() {
-    return new Finding("D14", Finding.Severity.OK, "syncs reach the device", "40 of 40", null);
+    return new Finding(
+        "D14",
+        Finding.Severity.OK,
+        "syncs reach the device",
+        "40 of 40",
+        null,
+        null,
+        Finding.Fact.SYNCS_REACH_DEVICE);
   }
 }

@@ -50,15 +50,11 @@ public record MeasuredRoutes(
    * @param route the measured values. Jitter is the 99th percentile (with few samples, the maximum)
    *     minus the median. Bandwidth is the payload that one connection carries towards the host
    * @param atLeast whether the link may carry more: the probe was limited by a CPU, or its rate did
-   *     not settle. Earlier releases did not find that out, so it is true for their runs
+   *     not settle
    * @param networkInterface this machine's interface towards the host; absent if not known
    */
   public record ToHost(
-      String node, String zone, Route route, Boolean atLeast, String networkInterface) {
-    public ToHost {
-      atLeast = atLeast == null || atLeast;
-    }
-  }
+      String node, String zone, Route route, boolean atLeast, String networkInterface) {}
 
   public MeasuredRoutes {
     routes = List.copyOf(routes);

@@ -3,6 +3,8 @@ package org.ackmark.bench.crash;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +13,7 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
+import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.crash.CrashAnswer;
 import org.ackmark.results.crash.CrashClass;
 import org.ackmark.results.crash.CrashControl;
@@ -18,6 +21,8 @@ import org.ackmark.results.crash.CrashOutcome;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.crash.CrashRow;
 import org.ackmark.results.crash.Spread;
+import org.ackmark.results.json.JsonReader;
+import org.ackmark.results.json.JsonText;
 import org.ackmark.results.verdict.StoredVerdict;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -101,12 +106,19 @@ class CrashCommandTest {
     CrashResult result =
         result(CrashRow.of(kept.log(), CrashClass.POWER, "ext4", kept.outcome()), true);
     CrashResult passed = result.with(new CrashAnswer(result, Set.of(), true).verdict());
-    CrashResult refuted = passed.with(List.of("group on ext4: a device with FUA can lose a write"));
+    CrashResult refuted = stored(passed, "group on ext4: a device with FUA can lose a write");
     assertFalse(refuted.rows().getFirst().judged().passed());
     assertEquals(StoredVerdict.Kind.NOT_JUDGED, refuted.answer().verdict());
-    CrashResult other = passed.with(List.of("sync on ext4: a device with FUA can lose a write"));
+    CrashResult other = stored(passed, "sync on ext4: a device with FUA can lose a write");
     assertEquals(passed.rows(), other.rows());
     assertEquals(StoredVerdict.Kind.PASSED, other.answer().verdict());
+  }
+
+  private static CrashResult stored(CrashResult result, String warning) {
+    String text = JsonText.pretty(List.of(result.with(List.of(warning))));
+    return new JsonReader(SchemaVersion.CURRENT)
+        .list(Path.of(CrashResult.FILE), text.getBytes(StandardCharsets.UTF_8), CrashResult.class)
+        .getFirst();
   }
 
   @Test

@@ -29,7 +29,14 @@ import org.junit.jupiter.api.Test;
 
 class DiskCheckTest {
   private static final Finding FLUSHED =
-      new Finding("D14", Severity.OK, "syncs reach the device", "100 flushes", null);
+      new Finding(
+          "D14",
+          Severity.OK,
+          "syncs reach the device",
+          "100 flushes",
+          null,
+          null,
+          Finding.Fact.SYNCS_REACH_DEVICE);
   private static final Finding NOT_FLUSHED =
       new Finding("D14", Severity.WARNING, "syncs do not reach the device", "0 flushes", "look");
 

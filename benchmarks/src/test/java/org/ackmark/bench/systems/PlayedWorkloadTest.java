@@ -27,7 +27,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PlayedWorkloadTest {
   private static final long MS = 1_000_000;
   private static final List<Finding> FLUSHED =
-      List.of(new Finding("D14", Finding.Severity.OK, "syncs reach the device", "all", null));
+      List.of(
+          new Finding(
+              "D14",
+              Finding.Severity.OK,
+              "syncs reach the device",
+              "all",
+              null,
+              null,
+              Finding.Fact.SYNCS_REACH_DEVICE));
   private static final String FILE =
       """
       version: 2

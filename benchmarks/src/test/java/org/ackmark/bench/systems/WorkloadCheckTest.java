@@ -33,7 +33,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WorkloadCheckTest {
   private static final Latency SYNC = new Latency(200_000L, 900_000L, 950_000L, 990_000L, null);
   private static final List<Finding> FLUSHED =
-      List.of(new Finding("D14", Finding.Severity.OK, "syncs reach the device", "all", null));
+      List.of(
+          new Finding(
+              "D14",
+              Finding.Severity.OK,
+              "syncs reach the device",
+              "all",
+              null,
+              null,
+              Finding.Fact.SYNCS_REACH_DEVICE));
   private static final long PACED_NS = 3_000_000_000L;
   private static final List<Paced> PACED =
       List.of(new Paced(1_000, SYNC, SYNC.times(1.5), SYNC.times(1.5)));

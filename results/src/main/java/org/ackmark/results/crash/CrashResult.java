@@ -5,17 +5,14 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ackmark.results.Checks;
 import org.ackmark.results.Observation;
-import org.ackmark.results.OlderFiles;
 import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
 import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.verdict.Gap;
 import org.ackmark.results.verdict.StoredVerdict;
 import org.ackmark.results.verdict.Verdict;
 
@@ -83,31 +80,6 @@ public record CrashResult(
     costs = costs == null ? List.of() : List.copyOf(costs);
     warnings = warnings == null ? List.of() : List.copyOf(warnings);
     covered = covered == null ? List.of() : List.copyOf(covered);
-    rows = refuted(rows, warnings);
-    if (answer != null && answer.verdict() == StoredVerdict.Kind.PASSED) {
-      answer = refuted(answer, rows, warnings);
-    }
-  }
-
-  /** Takes the pass from rows whose counterexample an older release gave only as a warning. */
-  private static List<CrashRow> refuted(List<CrashRow> rows, List<String> warnings) {
-    return rows.stream().map(row -> row.lacking(refutation(row, warnings))).toList();
-  }
-
-  private static StoredVerdict refuted(
-      StoredVerdict pass, List<CrashRow> rows, List<String> warnings) {
-    return Gap.first(rows.stream().map(row -> refutation(row, warnings)).toList())
-        .map(gap -> StoredVerdict.of(new Verdict.NotJudged(gap)))
-        .orElse(pass);
-  }
-
-  private static Optional<Gap> refutation(CrashRow row, List<String> warnings) {
-    return warnings.stream()
-        .filter(_ -> row.crashClass() == CrashClass.POWER)
-        .flatMap(
-            it -> OlderFiles.counterexample(it, row.log().variant(), row.fileSystem()).stream())
-        .findFirst()
-        .map(found -> new Gap(found, "repeat the test"));
   }
 
   /**

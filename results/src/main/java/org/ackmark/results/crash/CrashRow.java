@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.Checks;
-import org.ackmark.results.OlderFiles;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.verdict.Evidence;
 import org.ackmark.results.verdict.Gap;
@@ -62,9 +61,8 @@ public record CrashRow(
               + verdict
               + (reason == null ? " requires a reason" : " does not allow reason=" + reason));
     }
-    if (gap == null && reason != null && verdict != CrashVerdict.BROKEN) {
-      String[] parts = OlderFiles.reasonAndRemedy(reason);
-      gap = new Gap(parts[0], parts.length > 1 ? parts[1] : REPEAT);
+    if (reason != null && verdict != CrashVerdict.BROKEN) {
+      Checks.present("gap", gap);
     }
     if ((verdict == CrashVerdict.SKIPPED) != (outcome == null)) {
       throw new IllegalArgumentException(

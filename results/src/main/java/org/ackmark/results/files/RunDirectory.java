@@ -261,19 +261,8 @@ public final class RunDirectory {
     return reader.object(file(ENVIRONMENT), Environment.class);
   }
 
-  /**
-   * Reads {@code doctor.json}. Earlier releases examined only the leader, so a follower without
-   * findings gets the warning that it was not examined.
-   */
   public List<Finding> findings() {
-    List<Finding> stored = reader.list(file(DOCTOR), Finding.class);
-    Stream<Finding> missing =
-        entries(file(NODES), entry -> entry.toString().endsWith(OF_NODE)).stream()
-            .map(entry -> entry.getFileName().toString().replace(OF_NODE, ""))
-            .filter(node -> stored.stream().noneMatch(finding -> node.equals(finding.node())))
-            .map(node ->
-                Finding.notExamined(node, "this run checked only the leader", "repeat the run"));
-    return Stream.concat(stored.stream(), missing).toList();
+    return reader.list(file(DOCTOR), Finding.class);
   }
 
   public List<ProbePoint> probe() {

@@ -2,20 +2,16 @@ package org.ackmark.results.files;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.ackmark.results.Observation;
-import org.ackmark.results.Parameters;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Status;
 import org.ackmark.results.environment.Environment;
 import org.ackmark.results.jmh.JmhRun;
-import org.ackmark.results.jmh.JmhSettings;
 import org.ackmark.results.json.ForkReader;
 import org.ackmark.results.json.JsonReader;
 
@@ -102,18 +98,7 @@ public record StoredRun(
     boolean jmh = JmhRun.isProfile(run.profile());
     JsonReader.Lines<Observation> lines = jmh ? files.observations(forks) : files.observations();
     Environment machine = jmh ? JmhRun.environment(run) : files.environment();
-    List<Observation> all = jmh ? withStorableSettings(lines.all()) : lines.all();
-    return new StoredRun(directory, run, machine, all, lines.torn());
-  }
-
-  private static List<Observation> withStorableSettings(List<Observation> forks) {
-    Map<Parameters, Parameters> storable = new HashMap<>();
-    return forks.stream()
-        .map(fork -> {
-          Parameters settings = storable.computeIfAbsent(fork.knobs(), JmhSettings::storable);
-          return settings.equals(fork.knobs()) ? fork : fork.withKnobs(settings);
-        })
-        .toList();
+    return new StoredRun(directory, run, machine, lines.all(), lines.torn());
   }
 
   public StoredRun with(List<Observation> others) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ackmark.results.Observation;
@@ -45,11 +46,12 @@ public final class ForkReader {
 
   /** Reads a file as {@code reader} would. */
   public JsonReader.Lines<Observation> lines(Path file, JsonReader reader) {
-    return reader.lines(file, Observation.class, line -> shortcut(file, line));
+    var whole = new JsonReader(SchemaVersion.CURRENT).parser(file, Observation.class);
+    return reader.lines(file, Observation.class, line -> shortcut(line, whole));
   }
 
   /** Returns null if the line must be parsed whole. */
-  private Observation shortcut(Path file, byte[] bytes) {
+  private Observation shortcut(byte[] bytes, Function<byte[], Observation> whole) {
     String line = new String(bytes, StandardCharsets.ISO_8859_1);
     int block = line.indexOf(BLOCK);
     int metrics = line.indexOf(METRICS, block);
@@ -65,7 +67,7 @@ public final class ForkReader {
       Observation shared =
           bySharedText.computeIfAbsent(
               line.substring(0, block) + '\n' + line.substring(place.end(), score.end(1)),
-              _ -> new JsonReader(SchemaVersion.CURRENT).object(file, bytes, Observation.class));
+              _ -> whole.apply(bytes));
       SortedMap<String, Double> metric = new TreeMap<>();
       metric.put(shared.metrics().firstKey(), Double.parseDouble(score.group(2)));
       return shared

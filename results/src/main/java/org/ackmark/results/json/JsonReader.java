@@ -7,12 +7,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.SchemaVersion;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonPointer;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.JacksonIOException;
@@ -21,10 +24,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
 
 /**
- * Reads JSON result files of one schema version. Unknown fields are normally rejected. They are
- * ignored if the file has a newer minor version than this release supports. Implausibly large files
- * are also rejected. All errors are reported as a {@link ResultsException} that names the file and
- * line. Thread-safe.
+ * Reads JSON result files, each after its {@link RunUpgrade}. Unknown fields are normally rejected.
+ * They are ignored if the file has a newer minor version than this release supports. Implausibly
+ * large files are also rejected. All errors are reported as a {@link ResultsException} that names
+ * the file and line. Thread-safe.
  */
 public final class JsonReader {
   /**
@@ -54,8 +57,7 @@ public final class JsonReader {
     if (text.length == 0) {
       throw new ResultsException(file, "empty");
     }
-    KnownFields any = KnownFields.of(JsonNode.class);
-    return new JsonReader(SchemaVersion.CURRENT).value(file, 0, text, JsonNode.class, any);
+    return new JsonReader(SchemaVersion.CURRENT).value(file, 0, text, JsonNode.class, null);
   }
 
   /** Passes on each element of a list, so that the file may be of any size. */
@@ -111,21 +113,27 @@ public final class JsonReader {
   }
 
   public <T> T object(Path file, Class<T> type) {
-    return value(file, 0, bytes(file, MAX_BYTES), type, KnownFields.of(type));
+    return object(file, bytes(file, MAX_BYTES), type);
   }
 
-  /** Parses an object from a text in UTF-8; {@code file} only names it in messages. */
+  /** Parses an object from a text in UTF-8, as if it were the content of {@code file}. */
   public <T> T object(Path file, byte[] text, Class<T> type) {
-    return value(file, 0, text, type, KnownFields.of(type));
+    return parser(file, type).apply(text);
+  }
+
+  /** Returns a parser for any number of objects from one file. */
+  <T> Function<byte[], T> parser(Path file, Class<T> type) {
+    Consumer<JsonNode> upgrade = RunUpgrade.of(file);
+    return text -> value(file, 0, text, type, upgrade);
   }
 
   public <T> List<T> list(Path file, Class<T> type) {
     return list(file, bytes(file, MAX_BYTES), type);
   }
 
-  /** Parses a list from a text in UTF-8; {@code file} only names it in messages. */
+  /** Parses a list from a text in UTF-8, as if it were the content of {@code file}. */
   public <T> List<T> list(Path file, byte[] text, Class<T> type) {
-    Object[] values = (Object[]) value(file, 0, text, type.arrayType(), KnownFields.of(type));
+    Object[] values = (Object[]) value(file, 0, text, type.arrayType(), RunUpgrade.of(file));
     if (Arrays.asList(values).contains(null)) {
       throw new ResultsException(file, "an element of the list is null");
     }
@@ -143,14 +151,14 @@ public final class JsonReader {
   /** Takes a faster parser for complete lines, which returns null for those that it leaves out. */
   <T> Lines<T> lines(Path file, Class<T> type, Function<byte[], T> shortcut) {
     byte[] text = bytes(file, MAX_BYTES_OF_LINES);
-    KnownFields known = KnownFields.of(type);
+    Consumer<JsonNode> upgrade = RunUpgrade.of(file);
     List<T> values = new ArrayList<>();
     int line = 0;
     int start = 0;
     for (int end = lineEnd(text, start); end < text.length; end = lineEnd(text, start)) {
       byte[] own = Arrays.copyOfRange(text, start, end);
       T value = shortcut.apply(own);
-      values.add(value != null ? value : value(file, line, own, type, known));
+      values.add(value != null ? value : value(file, line, own, type, upgrade));
       line++;
       start = end + 1;
     }
@@ -160,20 +168,30 @@ public final class JsonReader {
     byte[] rest = Arrays.copyOfRange(text, start, text.length);
     boolean torn = !whole(rest);
     if (!torn) {
-      values.add(value(file, line, rest, type, known));
+      values.add(value(file, line, rest, type, upgrade));
     }
     return new Lines<>(values, torn);
   }
 
-  private <T> T value(Path file, int firstLine, byte[] text, Class<T> type, KnownFields known) {
+  /** Takes null for a text that needs no upgrade. */
+  private <T> T value(
+      Path file, int firstLine, byte[] text, Class<T> type, Consumer<JsonNode> upgrade) {
     if (text.length > MAX_BYTES) {
       throw tooLarge(file, firstLine + 1, text.length, MAX_BYTES);
     }
     try {
-      if (strict) {
-        known.check(file, firstLine, text);
+      Supplier<JsonParser> tokens = () -> Mapping.JSON.createParser(text);
+      if (upgrade != null) {
+        JsonNode tree = Mapping.JSON.readValue(text, JsonNode.class);
+        upgrade.accept(tree);
+        tokens = () -> Mapping.JSON.treeAsTokens(tree);
       }
-      T value = Mapping.JSON.readValue(text, type);
+      Optional<JsonPointer> unknown =
+          strict ? KnownFields.of(type).firstUnknown(tokens.get()) : Optional.empty();
+      if (unknown.isPresent()) {
+        throw Problem.unknownField(file, firstLine, text, unknown.get());
+      }
+      T value = Mapping.JSON.readValue(tokens.get(), type);
       if (value == null) {
         throw new ResultsException(file, firstLine + 1, "expected an object, found null");
       }

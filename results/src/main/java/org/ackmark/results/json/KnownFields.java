@@ -5,18 +5,18 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.results.ResultsException;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonPointer;
 import tools.jackson.core.JsonToken;
 
 /**
  * The valid JSON field names of a record and its nested records. They are used to report an unknown
- * field with its exact line number. Jackson's own check is not sufficient: it reports only the line
- * where the object ends, and it skips records that use {@code @JsonUnwrapped}.
+ * field with its exact place. Jackson's own check is not sufficient: it reports only the line where
+ * the object ends, and it skips records that use {@code @JsonUnwrapped}.
  */
 final class KnownFields {
   private static final KnownFields ANY = new KnownFields();
@@ -43,17 +43,20 @@ final class KnownFields {
     if (type instanceof Class<?> record && record.isRecord()) {
       return OF_RECORD.get(record);
     }
+    if (type instanceof Class<?> array && array.isArray()) {
+      return of(array.componentType());
+    }
     boolean list = type instanceof ParameterizedType generic && generic.getRawType() != Map.class;
     return list ? of(((ParameterizedType) type).getActualTypeArguments()[0]) : ANY;
   }
 
-  /**
-   * Checks an object or a list of objects whose text starts at {@code firstLine}, counted from 0.
-   */
-  void check(Path file, int firstLine, byte[] text) {
-    try (JsonParser parser = Mapping.JSON.createParser(text)) {
+  /** Returns the first unknown field of an object or a list of objects, and closes the parser. */
+  Optional<JsonPointer> firstUnknown(JsonParser parser) {
+    try (parser) {
       parser.nextToken();
-      checkValue(file, firstLine, parser);
+      return knowsValue(parser)
+          ? Optional.empty()
+          : Optional.of(parser.streamReadContext().pathAsPointer());
     }
   }
 
@@ -73,27 +76,33 @@ final class KnownFields {
     }
   }
 
-  private void checkValue(Path file, int firstLine, JsonParser parser) {
+  /** Leaves the parser at the first unknown field, if there is one. */
+  private boolean knowsValue(JsonParser parser) {
     if (this == ANY) {
       parser.skipChildren();
     } else if (parser.hasToken(JsonToken.START_OBJECT)) {
-      checkObject(file, firstLine, parser);
+      return knowsObject(parser);
     } else if (parser.hasToken(JsonToken.START_ARRAY)) {
       while (parser.nextToken() != JsonToken.END_ARRAY && parser.currentToken() != null) {
-        checkValue(file, firstLine, parser);
+        if (!knowsValue(parser)) {
+          return false;
+        }
       }
     }
+    return true;
   }
 
-  private void checkObject(Path file, int firstLine, JsonParser parser) {
+  private boolean knowsObject(JsonParser parser) {
     for (String name = parser.nextName(); name != null; name = parser.nextName()) {
       KnownFields known = fields.get(name);
       if (known == null) {
-        int line = firstLine + parser.currentLocation().getLineNr();
-        throw new ResultsException(file, line, "unknown field " + name);
+        return false;
       }
       parser.nextToken();
-      known.checkValue(file, firstLine, parser);
+      if (!known.knowsValue(parser)) {
+        return false;
+      }
     }
+    return true;
   }
 }

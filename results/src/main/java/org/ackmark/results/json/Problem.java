@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.ackmark.results.ResultsException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
+import tools.jackson.core.JsonPointer;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
@@ -25,25 +25,35 @@ final class Problem {
    * where the record ends.
    */
   static ResultsException in(Path file, int firstLine, byte[] text, JacksonException cause) {
+    String path =
+        cause.getPath().stream()
+            .map(step -> step.getPropertyName() == null ? step.getIndex() : step.getPropertyName())
+            .map(step -> "/" + step)
+            .collect(Collectors.joining());
     TokenStreamLocation location = cause.getLocation();
-    int line = location == null ? 1 : Math.max(1, location.getLineNr());
+    boolean located = location != null && location.getLineNr() > 0; // an upgraded tree has no lines
+    int line = located ? location.getLineNr() : nearestLine(text, JsonPointer.compile(path));
     if (cause instanceof ValueInstantiationException refused) {
-      String path =
-          refused.getPath().stream()
-              .map(
-                  step -> step.getPropertyName() == null ? step.getIndex() : step.getPropertyName())
-              .map(step -> "/" + step)
-              .collect(Collectors.joining());
       line = lineOf(text, path + "/" + refusal(refused).split("=", 2)[0], line);
     }
     return new ResultsException(file, firstLine + line, words(cause), cause);
   }
 
+  static ResultsException unknownField(Path file, int firstLine, byte[] text, JsonPointer field) {
+    String name = field.last().getMatchingProperty();
+    return new ResultsException(
+        file, firstLine + nearestLine(text, field), "unknown field " + name);
+  }
+
+  /** Returns the line of a value or, if the text lacks it, of the one that should contain it. */
+  private static int nearestLine(byte[] text, JsonPointer value) {
+    return value.matches() ? 1 : lineOf(text, value.toString(), nearestLine(text, value.head()));
+  }
+
   private static int lineOf(byte[] text, String pointer, int otherwise) {
     try (JsonParser parser = Mapping.JSON.createParser(text)) {
       while (parser.nextToken() != null) {
-        if (parser.hasToken(JsonToken.PROPERTY_NAME)
-            && parser.streamReadContext().pathAsPointer().toString().equals(pointer)) {
+        if (parser.streamReadContext().pathAsPointer().toString().equals(pointer)) {
           return parser.currentTokenLocation().getLineNr();
         }
       }

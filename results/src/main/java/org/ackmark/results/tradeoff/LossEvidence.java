@@ -105,7 +105,7 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
     if (away.check() == Check.UNTESTED || tests.failed(machines)) {
       return new MayFail(machines, away);
     }
-    // Older runs took only the leader away, and rebooted all machines at once.
+    // The tests took only the leader away, and rebooted all machines at once.
     return synced && power.check() == Check.CONFIRMED
         ? new MayFail(1, away.withCaveat(machines > 1 ? ONLY_ONE : null))
         : new MayFail(machines, claim(Extent.NONE, "to test reboots, repeat the run"));

@@ -29,9 +29,6 @@ import org.ackmark.results.verdict.Gap;
 final class RowTests {
   static final String TIME_UNTESTED = "the time limit was not tested: run sudo ackmark crash";
 
-  /** For runs up to version 1.1.0, whose observations store no policy. */
-  private static final List<String> WITH_INTERVAL = List.of("async", "mmap-async");
-
   private final Observation observation;
   private final Point point;
   private final MeasuredLoad load;
@@ -71,11 +68,7 @@ final class RowTests {
   }
 
   private boolean syncsAtAnInterval() {
-    return observation
-        .knobs()
-        .value(CrashedLog.POLICY)
-        .map("INTERVAL"::equals)
-        .orElse(WITH_INTERVAL.contains(point.variant()));
+    return observation.knobs().value(CrashedLog.POLICY).equals(Optional.of("INTERVAL"));
   }
 
   /** Returns the claim with what the tests say. One that refutes it outweighs all others. */

@@ -55,7 +55,7 @@ public record Sustained(
   public Sustained {
     Checks.present("window", window);
     intervals = List.copyOf(Checks.present("intervals", intervals));
-    controls = controls == null ? List.of() : List.copyOf(controls); // absent before schema 1.8
+    controls = controls == null ? List.of() : List.copyOf(controls);
     repeats = repeats == null ? List.of() : List.copyOf(repeats);
   }
 

@@ -1,7 +1,6 @@
 package org.ackmark.results.verdict;
 
 import org.ackmark.results.Checks;
-import org.ackmark.results.OlderFiles;
 import org.ackmark.results.Terms;
 
 /**
@@ -40,8 +39,9 @@ public record StoredVerdict(Kind verdict, String sentence, Boolean partial) {
 
   /** Returns a clause that begins with what was judged, as in {@code guarantee passed: …}. */
   public String about(String subject) {
-    String whole = subject + " " + Terms.cell(answer()) + ": " + sentence;
-    return partial != null && partial ? sentence : OlderFiles.partialPass(sentence).orElse(whole);
+    return partial != null && partial
+        ? sentence
+        : subject + " " + Terms.cell(answer()) + ": " + sentence;
   }
 
   private String answer() {

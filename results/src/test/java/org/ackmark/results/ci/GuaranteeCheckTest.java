@@ -29,7 +29,6 @@ import org.ackmark.results.crash.CrashSamples;
 import org.ackmark.results.table.LoadTable;
 import org.ackmark.results.verdict.CountedSyncs;
 import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.verdict.StoredVerdict;
 import org.ackmark.results.verdict.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -167,15 +166,6 @@ class GuaranteeCheckTest {
             .orElseThrow()
             .sentence()
             .startsWith("kills tested, power loss not tested"));
-  }
-
-  @Test
-  void shouldNotSayPassedForTheCountsOfAReleasedGate() {
-    String counts = "the kernel counted enough syncs for the commits of journal";
-    StoredVerdict old =
-        new StoredVerdict(StoredVerdict.Kind.PASSED, counts + "; no power loss was tested", null);
-
-    assertEquals("syncs counted, power loss not tested: " + counts, old.about("guarantee"));
   }
 
   @Test

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,10 @@ import org.ackmark.results.Replication;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunRequest;
 import org.ackmark.results.Samples;
+import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.ThreadKind;
+import org.ackmark.results.json.JsonReader;
+import org.ackmark.results.json.JsonText;
 import org.ackmark.results.report.RunSections;
 import org.ackmark.results.summary.Bottleneck;
 import org.ackmark.results.summary.Work;
@@ -120,7 +125,12 @@ class SweepTest {
             List.of(("run " + options).split(" ")),
             null,
             Samples.START);
-    return RunSections.of(run, observations, LossEvidence.NONE, PooledTails.NONE);
+    // The request of an older run follows from its command, which keeps these tests short.
+    byte[] older =
+        JsonText.pretty(run.withSchemaVersion(new SchemaVersion(1, 8)))
+            .getBytes(StandardCharsets.UTF_8);
+    Run read = new JsonReader(SchemaVersion.CURRENT).object(Path.of("run.json"), older, Run.class);
+    return RunSections.of(read, observations, LossEvidence.NONE, PooledTails.NONE);
   }
 
   private List<String> sentences(String options) {

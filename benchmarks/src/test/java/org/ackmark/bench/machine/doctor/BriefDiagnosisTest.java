@@ -12,7 +12,15 @@ class BriefDiagnosisTest {
   private static final Finding VIRTUAL =
       new Finding("D27", Severity.OK, "a virtual machine", "hypervisor", "ask the provider");
   private static final Finding PHYSICAL = new Finding("D27", Severity.OK, "physical", "seen", null);
-  private static final Finding ROTATION = warning("D15", "too fast", "vda says rotational=1");
+  private static final Finding ROTATION =
+      new Finding(
+          "D15",
+          Severity.WARNING,
+          "too fast",
+          "vda says rotational=1",
+          "mend it",
+          null,
+          Finding.Fact.DISK_CLAIMS_TO_ROTATE);
 
   @Test
   void shouldGiveEachWarningALineAndTheUsualOnesOneTogether() {

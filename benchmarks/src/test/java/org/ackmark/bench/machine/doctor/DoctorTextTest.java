@@ -9,7 +9,14 @@ import org.junit.jupiter.api.Test;
 
 class DoctorTextTest {
   private static final Finding FINE =
-      new Finding("D14", Severity.OK, "syncs reach the device", "seen", null);
+      new Finding(
+          "D14",
+          Severity.OK,
+          "syncs reach the device",
+          "seen",
+          null,
+          null,
+          Finding.Fact.SYNCS_REACH_DEVICE);
   private static final Finding NOTE =
       new Finding("D27", Severity.OK, "a virtual machine", "hypervisor", "ask the provider");
   private static final Finding WARNING =
