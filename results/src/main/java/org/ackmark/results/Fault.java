@@ -23,7 +23,7 @@ public record Fault(String kind) {
 
   /** Returns the fault of a point; empty if it had none. */
   public static Optional<Fault> of(Point point) {
-    return point.params().value(PARAMETER).map(kind -> new Fault(kind.toString()));
+    return point.params().text(PARAMETER).map(Fault::new);
   }
 
   /** Returns a phrase that can follow "with", such as {@code one replica slow}. */

@@ -45,6 +45,16 @@ public record Parameters(SortedMap<String, Object> values) {
     return Optional.ofNullable(values.get(name));
   }
 
+  /** Returns a value of any type as text. */
+  public Optional<String> text(String name) {
+    return value(name).map(Object::toString);
+  }
+
+  /** Returns a whole number; empty if it is absent or of another type. */
+  public Optional<Long> number(String name) {
+    return values.get(name) instanceof Long number ? Optional.of(number) : Optional.empty();
+  }
+
   @JsonValue
   @Override
   public SortedMap<String, Object> values() {

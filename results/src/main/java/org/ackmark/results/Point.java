@@ -1,5 +1,6 @@
 package org.ackmark.results;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -7,6 +8,10 @@ import java.util.function.Function;
 /**
  * A benchmark configuration (a "point"): one log variant under one workload. Measurements are
  * aggregated or compared only if they have the same configuration.
+ *
+ * <p>Its further dimensions are stored as named values, which are part of its identity. Read them
+ * through the methods here, or through {@link Replication}, {@link Links}, {@link Zoning}, {@link
+ * Fault} and {@link BackgroundPlace}.
  *
  * @param benchmark the kind of work, such as {@code commit}, {@code store} or {@code recovery}
  * @param variant the name of the log's variant, or of another subject of the measurement
@@ -32,6 +37,10 @@ public record Point(
   public static final String SHARDS = "shards";
 
   private static final String JMH_MODE = "jmhMode";
+  private static final String RATE = "ratePerSecond";
+  private static final String ARRIVAL = "arrival";
+  private static final String OPERATION = "operation";
+  private static final String KEYS = "keys";
 
   public Point {
     Checks.text("benchmark", benchmark);
@@ -58,7 +67,7 @@ public record Point(
 
   /** Returns JMH's mode, such as {@code avgt}; empty if Ackmark measured the point itself. */
   public Optional<String> jmhMode() {
-    return params.value(JMH_MODE).map(Object::toString);
+    return params.text(JMH_MODE);
   }
 
   /** Returns the metric of JMH's score; empty if Ackmark measured the point itself. */
@@ -79,7 +88,32 @@ public record Point(
 
   /** Returns the number of independent logs among which the writers are divided. */
   public int shards() {
-    return params.values().get(SHARDS) instanceof Number count ? count.intValue() : 1;
+    return params.number(SHARDS).orElse(1L).intValue();
+  }
+
+  /** Returns whether the work goes through a key-value store, in a closed or an open loop. */
+  public boolean usesStore() {
+    return benchmark.startsWith("store") || params.value(OPERATION).isPresent();
+  }
+
+  /** Returns the number of keys in its store; 0 if it names none. */
+  public long keys() {
+    return params.number(KEYS).orElse(0L);
+  }
+
+  /** Returns the same point for a store of any size. */
+  public Point withoutKeys() {
+    return with(params.without(List.of(KEYS)));
+  }
+
+  /** Returns the mix of sizes of which {@link #recordBytes} is the mean; empty for one size. */
+  public Optional<String> recordSizes() {
+    return params.text(Breakdown.SIZES);
+  }
+
+  /** Returns its background I/O, such as {@code checkpoint}; empty if it has none. */
+  public Optional<String> background() {
+    return params.text(BackgroundPlace.IO);
   }
 
   /** Returns the variant, followed by its quorum or its shards if it has any. */
@@ -126,7 +160,12 @@ public record Point(
 
   /** Returns the rate of an offered load; 0 if there is none. */
   public double offeredPerSecond() {
-    return params.values().get("ratePerSecond") instanceof Number rate ? rate.doubleValue() : 0;
+    return params.values().get(RATE) instanceof Number rate ? rate.doubleValue() : 0;
+  }
+
+  /** Returns the same point without the rate of an offered load, and without how it arrives. */
+  public Point withoutOffer() {
+    return with(params.without(List.of(RATE, ARRIVAL)));
   }
 
   /**
@@ -136,7 +175,7 @@ public record Point(
     BackgroundPlace place = BackgroundPlace.of(this);
     String where = place == BackgroundPlace.ALONE ? "" : ", " + place.label();
     return params
-        .value("ratePerSecond")
+        .value(RATE)
         .map(it -> " at " + (it instanceof Number rate ? Quantities.rate(rate) : it) + "/s" + where)
         .orElse("");
   }

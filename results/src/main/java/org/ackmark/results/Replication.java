@@ -104,31 +104,27 @@ public record Replication(
   public static String labelOf(Point point, Function<Replication, String> form) {
     String emulated = Zoning.of(point).filter(Zoning::emulated).isPresent() ? " (emulated)" : "";
     return of(point)
-        .map(replication -> " " + form.apply(replication) + ways(point) + links(point) + emulated)
+        .map(replication ->
+            " " + form.apply(replication) + ways(point) + Links.of(point).words() + emulated)
         .orElse("");
   }
 
   /** Returns what is emulated on the links between replicas; empty if nothing is. */
   public static String linkOf(Point point) {
-    return links(point).replaceFirst("^, ", "");
+    return Links.of(point).words().replaceFirst("^, ", "");
   }
 
-  private static String links(Point point) {
-    Map<String, Object> values = point.params().values();
-    return (values.get(DELAY) instanceof Long ns ? ", delay " + Quantities.exactTime(ns) : "")
-        + (values.get(MESSAGE_LOSS) instanceof Long percent
-            ? ", " + percent + " % of messages dropped"
-            : "")
-        + (values.get(BANDWIDTH) instanceof Long rate ? ", " + Quantities.size(rate) + "/s" : "");
+  /**
+   * Returns the delay after which a point's reads ask further replicas; empty if they do at once.
+   */
+  public static Optional<String> hedgingOf(Point point) {
+    return point.params().text(HEDGING);
   }
 
   private static String ways(Point point) {
-    Object sync = point.params().values().get(SYNC);
-    Object reads = point.params().values().get(READS);
-    Object hedging = point.params().values().get(HEDGING);
-    return (sync == null ? "" : " " + sync)
-        + (reads == null ? "" : " " + reads + "-reads")
-        + (hedging == null ? "" : " hedged-" + hedging)
+    return point.params().text(SYNC).map(sync -> " " + sync).orElse("")
+        + point.params().text(READS).map(reads -> " " + reads + "-reads").orElse("")
+        + hedgingOf(point).map(delay -> " hedged-" + delay).orElse("")
         + Zoning.of(point).map(zones -> ", " + zones.words()).orElse("");
   }
 

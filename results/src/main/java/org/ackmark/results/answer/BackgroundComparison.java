@@ -102,17 +102,14 @@ public record BackgroundComparison(
     Optional<Gap> dropped = SyncDoubts.of(findings).dropped();
     List<BackgroundComparison> all = new ArrayList<>();
     for (List<Observation> alike : Groups.by(observations, Key::of).values()) {
-      List<Object> backgrounds =
-          alike.stream()
-              .flatMap(each -> each.point().params().value(BackgroundPlace.IO).stream())
-              .distinct()
-              .toList();
-      for (Object io : backgrounds) {
+      List<String> backgrounds =
+          alike.stream().flatMap(each -> each.point().background().stream()).distinct().toList();
+      for (String io : backgrounds) {
         Map<BackgroundPlace, List<Observation>> byPlace = byPlace(alike, io);
         if (byPlace.containsKey(BackgroundPlace.ALONE)
             && byPlace.containsKey(BackgroundPlace.BESIDE)) {
           Optional<Gap> doubt = dropped.or(() -> doubt(byPlace));
-          all.add(of(title(alike.getFirst().point()), io.toString(), blocks(byPlace), doubt));
+          all.add(of(title(alike.getFirst().point()), io, blocks(byPlace), doubt));
         }
       }
     }
@@ -121,11 +118,9 @@ public record BackgroundComparison(
   }
 
   private static Map<BackgroundPlace, List<Observation>> byPlace(
-      List<Observation> alike, Object io) {
+      List<Observation> alike, String io) {
     List<Observation> own =
-        alike.stream()
-            .filter(each -> each.point().params().value(BackgroundPlace.IO).orElse(io).equals(io))
-            .toList();
+        alike.stream().filter(each -> each.point().background().orElse(io).equals(io)).toList();
     Map<BackgroundPlace, List<Observation>> byPlace =
         new HashMap<>(Groups.by(own, each -> BackgroundPlace.of(each.point())));
     // A search has more loads in one place, but only its last ones alternate with the others.
@@ -182,18 +177,16 @@ public record BackgroundComparison(
 
   static String title(Point point) {
     String load =
-        point
-            .params()
-            .value("ratePerSecond")
-            .map(rate -> " at " + Quantities.rate((Number) rate) + "/s")
-            .orElseGet(() ->
-                ", " + Quantities.count(point.writers(), point.threadKind().label() + " writer"));
+        point.offeredPerSecond() > 0
+            ? BackgroundPlace.alone(point).offeredWords()
+            : ", " + Quantities.count(point.writers(), point.threadKind().label() + " writer");
     Parameters others =
         BackgroundPlace.alone(point)
+            .withoutOffer()
             .params()
-            .without(List.of("ratePerSecond", "arrival", Breakdown.SIZES))
+            .without(List.of(Breakdown.SIZES))
             .without(Replication.AXES);
-    boolean mixed = point.params().value(Breakdown.SIZES).isPresent();
+    boolean mixed = point.recordSizes().isPresent();
     return Phrases.joined(
         ", ",
         point.variantWithQuorum() + load,

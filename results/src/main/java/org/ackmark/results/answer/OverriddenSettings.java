@@ -86,10 +86,8 @@ public final class OverriddenSettings {
     long lagNs = knob(settings, "lagNs");
     long lagBytes = knob(settings, "lagBytes");
     long segmentBytes = knob(settings, "segmentBytes");
-    boolean store =
-        row.point().benchmark().startsWith("store")
-            || row.point().params().value("operation").isPresent();
-    boolean snapshots = store && row.cost().syncsPerSecond() / logs * intervalNs > 2e9;
+    boolean snapshots =
+        row.point().usesStore() && row.cost().syncsPerSecond() / logs * intervalNs > 2e9;
     Limit first =
         Stream.of(
                 new Limit(
@@ -149,6 +147,6 @@ public final class OverriddenSettings {
   }
 
   private static long knob(Observation observation, String name) {
-    return observation.knobs().values().get(name) instanceof Long value ? value : 0;
+    return observation.knobs().number(name).orElse(0L);
   }
 }

@@ -98,8 +98,10 @@ public final class StoreRace {
           Groups.by(alike, StoreRace::load).values().stream().max(HEAVIEST).orElseThrow()) {
         int valueBytes = point.point().recordBytes();
         rows.computeIfAbsent(
-                List.of(point.point().variant(), keys(point), valueBytes),
-                _ -> new Row(point.point().variant(), keys(point), valueBytes, new TreeMap<>()))
+                List.of(point.point().variant(), point.point().keys(), valueBytes),
+                _ ->
+                    new Row(
+                        point.point().variant(), point.point().keys(), valueBytes, new TreeMap<>()))
             .points
             .put(benchmark(point), point);
       }
@@ -116,13 +118,9 @@ public final class StoreRace {
     return point.point().benchmark();
   }
 
-  private static long keys(Tradeoff point) {
-    return ((Number) point.point().params().value("keys").orElse(0)).longValue();
-  }
-
   /** All that two points must share, besides their size, to stand in one column. */
   private static List<Object> load(Tradeoff point) {
-    return List.of(point.point().writersLabel(), point.point().params().without(Set.of("keys")));
+    return List.of(point.point().writersLabel(), point.point().withoutKeys().params());
   }
 
   private static boolean isForeign(Tradeoff point) {
@@ -215,7 +213,7 @@ public final class StoreRace {
     String sentence =
         "With %s keys and %s, the store on %s makes %s puts/s: %s."
             .formatted(
-                Quantities.number(keys(own)),
+                Quantities.number(own.point().keys()),
                 Quantities.count(own.point().writers(), "writer"),
                 own.point().variant(),
                 Quantities.rate(own.perSecond()),

@@ -181,8 +181,8 @@ public final class ThirdPartyComparison {
       Parameters knobs = observation.knobs();
       String said =
           Stream.of(
-                  knobs.value(VERSION).map(String::valueOf),
-                  knobs.value(SETTINGS).map(String::valueOf),
+                  knobs.text(VERSION),
+                  knobs.text(SETTINGS),
                   knobs.value(ADAPTER_WORK).map(work -> "adapter: " + work))
               .flatMap(Optional::stream)
               .collect(Collectors.joining("; "));

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.ackmark.results.Breakdown;
+import org.ackmark.results.Links;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Run;
@@ -106,11 +106,10 @@ final class TuneHint {
     int bytes = point.recordBytes();
     String size =
         point
-            .params()
-            .value(Breakdown.SIZES)
-            .map(mix -> "--record-sizes " + Shell.word(mix.toString()))
+            .recordSizes()
+            .map(mix -> "--record-sizes " + Shell.word(mix))
             .orElse("--record-bytes " + (bytes % 1024 == 0 ? bytes / 1024 + "KiB" : bytes + "B"));
-    return point.benchmark().startsWith("store") ? List.of("--store", size) : List.of(size);
+    return point.usesStore() ? List.of("--store", size) : List.of(size);
   }
 
   /** In zones, {@code tune} takes one quorum and one network. */
@@ -130,12 +129,13 @@ final class TuneHint {
       parts.addAll(
           carried(new TypedCommand(List.of("--zones", network)), List.of("--zones ZONES")));
     }
-    last.params()
-        .value(Replication.DELAY)
-        .ifPresent(ns -> parts.add("--delay " + Math.ceilDiv((Long) ns, 1000) + "us"));
-    last.params()
-        .value(Replication.BANDWIDTH)
-        .ifPresent(rate -> parts.add("--bandwidth " + rate + "B/s"));
+    Links links = Links.of(last);
+    if (links.delayNs() > 0) {
+      parts.add("--delay " + Math.ceilDiv(links.delayNs(), 1000) + "us");
+    }
+    if (links.bytesPerSecond() > 0) {
+      parts.add("--bandwidth " + links.bytesPerSecond() + "B/s");
+    }
     return parts;
   }
 

@@ -169,9 +169,7 @@ final class Axes {
   }
 
   private static Value hedging(Point point) {
-    return point
-        .params()
-        .value(Replication.HEDGING)
+    return Replication.hedgingOf(point)
         .map(when -> Value.named(1, "hedged-" + when, "with hedging after " + when))
         .orElse(Value.named(0, "unhedged", "without hedging"));
   }

@@ -73,12 +73,12 @@ public final class ShardNotes {
         .filter(it ->
             it.point().shards() > 1
                 && it.point().guarantee() != Guarantee.NOTHING
-                && it.knobs().values().get("segmentBytes") instanceof Long)
+                && it.knobs().number("segmentBytes").isPresent())
         .max(Comparator.comparingInt(it -> it.point().shards()))
         .map(it ->
             "Each of %s shards has segments of %s (log.segmentBytes)."
                 .formatted(
                     it.point().shards(),
-                    Quantities.size((Long) it.knobs().values().get("segmentBytes"))));
+                    Quantities.size(it.knobs().number("segmentBytes").orElseThrow())));
   }
 }

@@ -1,7 +1,6 @@
 package org.ackmark.results.tradeoff;
 
 import java.util.List;
-import org.ackmark.results.Breakdown;
 import org.ackmark.results.Finding;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
@@ -117,7 +116,7 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
   }
 
   private static RowLoss bounded(Point point, LossBound limit) {
-    boolean oneSize = point.recordBytes() > 0 && point.params().value(Breakdown.SIZES).isEmpty();
+    boolean oneSize = point.recordBytes() > 0 && point.recordSizes().isEmpty();
     boolean mayLag =
         Replication.of(point)
             .filter(on -> !limit.onReplicas(on.replicas(), on.writeQuorum()).equals(limit))

@@ -189,7 +189,7 @@ final class RowTests {
   }
 
   private Long knob(String name) {
-    return observation.knobs().values().get(name) instanceof Long value ? value : null;
+    return observation.knobs().number(name).orElse(null);
   }
 
   private static RowLoss found(RowLoss claim, boolean broken, long crashes) {

@@ -181,7 +181,7 @@ public record Tradeoff(
 
   /** Returns how long its commits wait for others; 0 if they don't, or the log decides. */
   public long groupDelayNs() {
-    return observations.getFirst().knobs().values().get("groupDelayNs") instanceof Long ns ? ns : 0;
+    return observations.getFirst().knobs().number("groupDelayNs").orElse(0L);
   }
 
   /** Compares a valid sustained run of this row with its blocks. */
@@ -275,7 +275,7 @@ public record Tradeoff(
 
   /** Returns a setting of its log, or a description that the log's provider gave. */
   public Optional<String> knob(String name) {
-    return observations.getFirst().knobs().value(name).map(String::valueOf);
+    return observations.getFirst().knobs().text(name);
   }
 
   /** Returns the confidence interval of {@link #perSecond}; null if there are too few blocks. */

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Fault;
+import org.ackmark.results.Links;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
 import org.ackmark.results.Replication;
@@ -157,8 +158,7 @@ public record Tradeoffs(
                 .thenComparingInt(it -> -it.work.params().values().size())
                 .thenComparingDouble(
                     it -> -Math.abs(Math.log(it.work.recordBytes() / USUAL_RECORD_BYTES)))
-                .thenComparingLong(it ->
-                    it.work.params().values().get(Replication.DELAY) instanceof Long ns ? -ns : 0)
+                .thenComparingLong(it -> -Links.of(it.load()).delayNs())
                 .thenComparing(it -> it.work.titled(" "), Comparator.reverseOrder()))
         .map(it -> it.onBestShards(all));
   }

@@ -1,8 +1,8 @@
 package org.ackmark.bench.replicas.spec;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.ackmark.bench.input.Quantity;
+import org.ackmark.results.Links;
 
 /**
  * The network conditions imposed between replicas: bandwidth limit, delay, message loss and zones.
@@ -43,16 +43,6 @@ public record Link(long bandwidthBytesPerSecond, long delayNs, int lossPercent, 
 
   /** Returns the changes under the names that results use. */
   public Map<String, Object> parameters() {
-    Map<String, Object> parameters = new LinkedHashMap<>();
-    if (bandwidthBytesPerSecond > 0) {
-      parameters.put("linkBytesPerSecond", bandwidthBytesPerSecond);
-    }
-    if (delayNs > 0) {
-      parameters.put("emulatedDelayNs", delayNs);
-    }
-    if (lossPercent > 0) {
-      parameters.put("emulatedLossPercent", lossPercent);
-    }
-    return parameters;
+    return new Links(delayNs, lossPercent, bandwidthBytesPerSecond).parameters();
   }
 }

@@ -383,7 +383,7 @@ public record Replication(
       parameters.put(org.ackmark.results.Replication.HEDGING, hedge.label());
     }
     if (fault != Fault.NONE) {
-      parameters.put("fault", fault.label());
+      parameters.put(org.ackmark.results.Fault.PARAMETER, fault.label());
     }
     return parameters;
   }
