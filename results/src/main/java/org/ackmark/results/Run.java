@@ -52,6 +52,9 @@ public record Run(
     Git logGit,
     Boolean outOfTime)
     implements RunBuilder.With {
+  private static final String SMOKE = "smoke";
+  private static final String NO_FIGURES = "none";
+
   /** A commit by its full hash; {@code dirty} if the checkout had uncommitted changes. */
   public record Git(String commit, boolean dirty) {
     public Git {
@@ -145,7 +148,9 @@ public record Run(
    * Returns whether the run reports measurements. If not, it only shows that each variant works.
    */
   public boolean claimsFigures() {
-    return !profile.path("figures").asString("").equals("none");
+    String unlessSaid =
+        profileName.equals(SMOKE) ? NO_FIGURES : ""; // older smoke runs lack the key
+    return !profile.path("figures").asString(unlessSaid).equals(NO_FIGURES);
   }
 
   public List<Arm> arms(Arm.Role role) {

@@ -154,6 +154,12 @@ public final class Samples {
         null);
   }
 
+  /** Returns the settings of a built-in log, whose lag applies only if it syncs at an interval. */
+  public static Parameters knobs(String variant) {
+    String policy = variant.endsWith("async") ? "INTERVAL" : "NEVER";
+    return Parameters.of(Map.of("policy", policy, "lagNs", 20_000_000L, "lagBytes", 4L << 20));
+  }
+
   /** Returns the doctor's finding on a disk that receives its syncs. */
   public static Finding durableSyncs() {
     return new Finding(

@@ -19,10 +19,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Exports a run in JMH's JSON result format, with JMH's field order. Each JVM becomes a fork, and
- * its measurements the iterations. A measurement that names no JVM gets a fork of its own. Repeated
- * operations are exported as throughput in {@code ops/s}, and one-off tasks as single-shot times in
- * {@code us/op}, because all JMH tools support these units. As in JMH, the score error is the
- * string {@code "NaN"} if there are fewer than three measurements.
+ * its measurements the iterations. Runs of version 1.0.0 do not say which shared a JVM: one with a
+ * rehearsal had a single JVM, and the others get a fork for each measurement. Repeated operations
+ * are exported as throughput in {@code ops/s}, and one-off tasks as single-shot times in {@code
+ * us/op}, because all JMH tools support these units. As in JMH, the score error is the string
+ * {@code "NaN"} if there are fewer than three measurements.
  *
  * <p>The {@code jvm} and {@code jvmArgs} fields hold placeholders, because the real arguments
  * differ between forks and contain local paths.
@@ -48,13 +49,13 @@ final class JmhExporter {
     result.put("benchmark", name(point));
     result.put("mode", headline.rate() ? "thrpt" : "ss");
     result.put("threads", point.threadKind().blocks() ? point.writers() : 1);
-    result.put("forks", forks(series).size());
+    result.put("forks", forks(run, series).size());
     putJvm(result, run.environment().jdk());
     putTimes(result, run, series);
     result.set("params", params(point));
     String unit = headline.rate() ? "ops/s" : "us/op";
-    result.set("primaryMetric", metric(series, primaryValues(series, headline), unit));
-    result.set("secondaryMetrics", secondary(series, headline));
+    result.set("primaryMetric", metric(run, series, primaryValues(series, headline), unit));
+    result.set("secondaryMetrics", secondary(run, series, headline));
     if (run.run().logGit() != null) { // among the parameters, it would start a new series
       result.put("commit", run.commit());
     }
@@ -85,7 +86,8 @@ final class JmhExporter {
     result.put("warmupTime", warmUpNs + " ns");
     result.put("warmupBatchSize", 1);
     result.put(
-        "measurementIterations", forks(series).stream().mapToInt(List::size).min().orElseThrow());
+        "measurementIterations",
+        forks(run, series).stream().mapToInt(List::size).min().orElseThrow());
     result.put("measurementTime", durations[durations.length / 2] + " ns");
     result.put("measurementBatchSize", 1);
   }
@@ -108,11 +110,11 @@ final class JmhExporter {
         : Arrays.stream(values).map(value -> value / NS_PER_US).toArray();
   }
 
-  private static ObjectNode secondary(PointSeries series, ExportMetric headline) {
+  private static ObjectNode secondary(ExportedRun run, PointSeries series, ExportMetric headline) {
     ObjectNode secondary = JsonNodeFactory.instance.objectNode();
     for (ExportMetric metric : series.metrics()) {
       if (!metric.equals(headline)) {
-        secondary.set(metric.field(), metric(series, series.values(metric), unit(metric)));
+        secondary.set(metric.field(), metric(run, series, series.values(metric), unit(metric)));
       }
     }
     return secondary;
@@ -129,23 +131,27 @@ final class JmhExporter {
     return (counted + "/" + metric.per()).toLowerCase(Locale.ROOT);
   }
 
-  private static ObjectNode metric(PointSeries series, double[] values, String unit) {
+  private static ObjectNode metric(
+      ExportedRun run, PointSeries series, double[] values, String unit) {
     ObjectNode metric = JsonNodeFactory.instance.objectNode();
     new JmhScore(values).putInto(metric, values);
     metric.put("scoreUnit", unit);
     ArrayNode forks = metric.putArray("rawData");
-    for (List<Integer> fork : forks(series)) {
+    for (List<Integer> fork : forks(run, series)) {
       fork.stream().mapToDouble(i -> values[i]).forEach(forks.addArray()::add);
     }
     return metric;
   }
 
   /** Returns the indices of each JVM's measurements. */
-  private static Collection<List<Integer>> forks(PointSeries series) {
+  private static Collection<List<Integer>> forks(ExportedRun run, PointSeries series) {
+    boolean rehearsed =
+        series.headline().rate()
+            && run.run().profile().at("/observation/rehearsalNs").longValue(0) > 0;
     List<Observation> all = series.observations();
     return Groups.by(
             IntStream.range(0, all.size()).boxed().toList(),
-            i -> Metric.JVM_STARTED_AT_MS.of(all.get(i)).orElse(i))
+            i -> Metric.JVM_STARTED_AT_MS.of(all.get(i)).orElse(rehearsed ? 0 : i))
         .values();
   }
 }

@@ -3,7 +3,6 @@ package org.ackmark.results.json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ackmark.results.Finding;
-import org.ackmark.results.Metric;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.RunRequest;
 import org.ackmark.results.SchemaVersion;
@@ -27,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Brings the JSON of a run that an earlier release stored into the form that this release writes.
  * {@link JsonReader} applies it in memory, before it checks and binds a file, so no record needs to
  * know an older form. Each step leaves the current form alone, and leaves a damaged one for the
- * reader to report.
+ * reader to report. A value that an older run did not measure stays absent.
  *
  * <p>No other code may decide by reading one of Ackmark's sentences. The names and phrases here are
  * those of released builds, so they stay as they are when a field or a message changes.
@@ -92,19 +90,19 @@ final class RunUpgrade {
         List.of());
   }
 
-  /** Returns null for a current run, whose many lines are then parsed only once. */
+  /**
+   * Returns null for a current run, whose many lines are then parsed only once. The arguments in a
+   * run of JMH may be secret, so they are filtered whatever its version.
+   */
   private static Consumer<JsonNode> observations(Path runFile) {
     JsonNode run = Files.exists(runFile) ? JsonReader.tree(runFile) : null;
-    if (run == null || minor(run) >= 11) {
+    if (run == null || (minor(run) >= 11 && !run.path("profile").has("jmhFile"))) {
       return null;
     }
     return each(observation -> {
       disturbance(observation);
       if (observation.path("knobs") instanceof ObjectNode knobs) {
         knobs(knobs, observation.path("variant").stringValue(""));
-      }
-      if (minor(run) < 7 && run.at("/profile/observation/rehearsalNs").longValue(0) > 0) {
-        sharedJvm(observation, run);
       }
     });
   }
@@ -125,20 +123,6 @@ final class RunUpgrade {
     if (!arguments.equals("unknown")) {
       List<String> all = List.of(arguments.split(" ", -1));
       knobs.put("jvmArgs", String.join(" ", JvmArguments.storable(all)));
-    }
-  }
-
-  /** If 1.0.0 rehearsed, it measured all rates in one JVM, which started with the run. */
-  private static void sharedJvm(ObjectNode observation, JsonNode run) {
-    String start = Metric.JVM_STARTED_AT_MS.label();
-    boolean once =
-        observation.path("benchmark").stringValue("").matches("recovery|snapshot|store-reopen");
-    if (!once
-        && observation.path("metrics") instanceof ObjectNode metrics
-        && !metrics.isEmpty()
-        && !metrics.has(start)) {
-      Instant startedAt = Mapping.JSON.treeToValue(run.path("startedAt"), Instant.class);
-      metrics.put(start, (double) startedAt.toEpochMilli());
     }
   }
 

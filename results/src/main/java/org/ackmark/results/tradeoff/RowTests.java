@@ -68,7 +68,11 @@ final class RowTests {
   }
 
   private boolean syncsAtAnInterval() {
-    return observation.knobs().value(CrashedLog.POLICY).equals(Optional.of("INTERVAL"));
+    return observation
+        .knobs()
+        .text(CrashedLog.POLICY)
+        .map("INTERVAL"::equals)
+        .orElse(point.variant().matches("(mmap-)?async"));
   }
 
   /** Returns the claim with what the tests say. One that refutes it outweighs all others. */

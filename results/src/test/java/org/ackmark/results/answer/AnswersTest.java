@@ -15,7 +15,6 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Latency;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
-import org.ackmark.results.Parameters;
 import org.ackmark.results.Run;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.Samples;
@@ -274,7 +273,7 @@ class AnswersTest {
   private static Observation observation(
       String log, int writers, int block, long perSecond, Status status) {
     var builder = Samples.observation(Samples.point(log, LOGS.get(log), writers), block);
-    builder.knobs(Parameters.of(Map.of("lagNs", 20_000_000L, "lagBytes", 4L << 20)));
+    builder.knobs(Samples.knobs(log));
     if (status == Status.SKIPPED) {
       return builder.skipped("not here");
     }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ackmark.results.Finding;
-import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.RunRequest;
@@ -100,15 +99,6 @@ class RunUpgradeTest {
             });
     assertEquals(List.of("variants", "workloads.writers"), RunRequest.of(run.run()).keys());
     assertEquals(List.of("workloads.writers"), RunRequest.of(run.run()).listed());
-  }
-
-  @Test
-  void shouldNotTakeTheOneJvmOfARehearsedRunForMany() {
-    List<Observation> all =
-        RunDirectory.open(RELEASED.resolve("versions/1.0.0")).completeObservations();
-    assertEquals(
-        1,
-        all.stream().map(it -> Metric.JVM_STARTED_AT_MS.of(it).orElseThrow()).distinct().count());
   }
 
   @Test

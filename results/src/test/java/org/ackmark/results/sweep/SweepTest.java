@@ -103,6 +103,8 @@ class SweepTest {
             it.withKnobs(
                 Parameters.of(
                     Map.of(
+                        "policy",
+                        "INTERVAL",
                         "intervalNs",
                         ms * MS,
                         "lagNs",

@@ -47,7 +47,7 @@ class LossEvidenceTest {
     return Samples.observation(
             new Point("commit", variant, guarantee, 1, ThreadKind.PLATFORM, 1024, params), 0)
         .cost(Samples.cost(1000, 1))
-        .knobs(CrashSamples.async().knobs());
+        .knobs(Samples.knobs(variant));
   }
 
   private static ObservationBuilder alone(String variant, Guarantee guarantee) {

@@ -94,7 +94,7 @@ public final class StoreRun {
     return Samples.observation(point, block)
         .cost(Samples.cost(rate, Replication.of(point).map(Replication::replicas).orElse(1)))
         .latency(Samples.latency(1_500_000))
-        .knobs(Parameters.of(Map.of("lagNs", 20_000_000L, "lagBytes", 4L << 20)));
+        .knobs(Samples.knobs(point.variant()));
   }
 
   public static Point point(String variant, int n, int w, int writers) {
