@@ -16,7 +16,6 @@ import org.ackmark.results.RunRequest;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.TypedCommand;
 import org.ackmark.results.environment.JvmArguments;
-import org.ackmark.results.verdict.Gap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -165,7 +164,8 @@ final class RunUpgrade {
         result.path("rows"),
         row -> {
           gap(row);
-          counterexample(row, result.path("warnings")).ifPresent(gap -> refute(row, result, gap));
+          counterexample(row, result.path("warnings"))
+              .ifPresent(found -> refute(row, result, found));
         });
   }
 
@@ -180,7 +180,7 @@ final class RunUpgrade {
   }
 
   /** Returns the failure of a row's log that was only a warning. */
-  private static Optional<Gap> counterexample(JsonNode row, JsonNode warnings) {
+  private static Optional<String> counterexample(JsonNode row, JsonNode warnings) {
     String where =
         row.path("variant").stringValue("")
             + " on "
@@ -191,19 +191,19 @@ final class RunUpgrade {
         .map(it -> it.substring(where.length()))
         .filter(
             it -> it.matches("(?s)(a device with FUA|a crash while the log is first created).*"))
-        .findFirst()
-        .map(found -> new Gap(found, REPEAT));
+        .findFirst();
   }
 
   /** Takes the pass from a row and from its test. A loss that was found stands. */
-  private static void refute(ObjectNode row, ObjectNode result, Gap gap) {
+  private static void refute(ObjectNode row, ObjectNode result, String found) {
+    String reason = found + "; " + REPEAT;
     boolean fails = is(row, "verdict", "BROKEN") && row.path("knownFlaws").isEmpty();
     if (!fails && !row.has("gap")) {
-      row.put("verdict", "NOT_JUDGED").put("reason", gap.text()).remove("lossProbabilityBound");
-      row.set("gap", Mapping.JSON.valueToTree(gap));
+      row.put("verdict", "NOT_JUDGED").put("reason", reason).remove("lossProbabilityBound");
+      row.putObject("gap").put("reason", found).put("remedy", REPEAT);
     }
     if (is(result.path("answer"), "verdict", "PASSED")) {
-      result.putObject("answer").put("verdict", "NOT_JUDGED").put("sentence", gap.text());
+      result.putObject("answer").put("verdict", "NOT_JUDGED").put("sentence", reason);
     }
   }
 
