@@ -69,13 +69,12 @@ public record PairedNights(List<Night> nights) {
       return effect != null && effect.worse() && effect.p() != null && effect.p() < SIGNIFICANT;
     }
 
-    /** Returns whether a benchmark fails; empty if this night can't tell. */
-    Optional<Boolean> fails(Point point) {
-      return Optional.ofNullable(effects.get(point))
-          .map(Effect::verdict)
-          .filter(it -> comparison.verdict() != null && it != ChangeKind.INCONCLUSIVE)
-          .filter(it -> it != ChangeKind.REGRESSED || comparison.verdict() == it)
-          .map(it -> it == ChangeKind.REGRESSED);
+    /** Returns the verdict on a benchmark, as far as the whole comparison confirms it. */
+    ChangeKind verdict(Point point) {
+      ChangeKind own = effects.containsKey(point) ? effects.get(point).verdict() : null;
+      ChangeKind overall = comparison.verdict();
+      boolean confirmed = own == ChangeKind.REGRESSED ? overall == own : overall != null;
+      return own != null && confirmed ? own : ChangeKind.INCONCLUSIVE;
     }
   }
 
@@ -144,10 +143,10 @@ public record PairedNights(List<Night> nights) {
   }
 
   /** Nights that are too short to fail alone count together, as the runs of a baseline do. */
-  private Optional<Boolean> fails(Point point, int index) {
+  private ChangeKind verdict(Point point, int index) {
     Night night = nights.get(index);
     if (night.comparison.candidate().commits().equals(night.base())) {
-      return Optional.of(false); // whatever it shows is noise, and no acceptance would end it
+      return ChangeKind.SAME; // whatever it shows is noise, and no acceptance would end it
     }
     boolean lasting =
         index + 1 >= Nights.LASTING
@@ -156,14 +155,14 @@ public record PairedNights(List<Night> nights) {
                     it.base().equals(night.base())
                         && it.isSlower(point)
                         && it.effects.get(point).exceedsMargin());
-    return lasting ? Optional.of(true) : night.fails(point);
+    return lasting ? ChangeKind.REGRESSED : night.verdict(point);
   }
 
   private String note(Point point, Slowdown step) {
     String why =
-        fails(point, nights.size() - 1).isEmpty()
+        verdict(point, nights.size() - 1) == ChangeKind.INCONCLUSIVE
             ? "this run is too noisy to show that it was fixed"
-            : nights.getLast().fails(point).isEmpty()
+            : nights.getLast().verdict(point) == ChangeKind.INCONCLUSIVE
                 ? "it was slower in three runs in a row"
                 : null;
     return Phrases.joined("; ", why, Slowdown.sentence(List.of(step)));
@@ -179,10 +178,10 @@ public record PairedNights(List<Night> nights) {
       if (!then.base().equals(night.base())) {
         break;
       }
-      Optional<Boolean> fails = fails(point, i);
-      if (fails.isPresent() && fails.get()) {
+      ChangeKind verdict = verdict(point, i);
+      if (verdict == ChangeKind.REGRESSED) {
         firstBad = then;
-      } else if (fails.isPresent()) {
+      } else if (verdict != ChangeKind.INCONCLUSIVE) {
         lastGood = then.label();
       }
     }
@@ -253,11 +252,11 @@ public record PairedNights(List<Night> nights) {
     Standing.State state =
         open.isPresent()
             ? Standing.State.FAILED
-            : night.fails(effect.point()).isEmpty()
-                ? Standing.State.SUSPECT
-                : effect.verdict() == ChangeKind.IMPROVED
-                    ? Standing.State.IMPROVED
-                    : Standing.State.PASSED;
+            : switch (night.verdict(effect.point())) {
+              case INCONCLUSIVE -> Standing.State.SUSPECT;
+              case IMPROVED -> Standing.State.IMPROVED;
+              case SAME, REGRESSED -> Standing.State.PASSED; // no step: a commit against itself
+            };
     double limit = Math.pow(1 + effect.marginPercent() / 100, effect.higherIsBetter() ? -1 : 1);
     boolean newBase = index > 0 && !nights.get(index - 1).base().equals(night.base());
     return SessionBuilder.builder()
