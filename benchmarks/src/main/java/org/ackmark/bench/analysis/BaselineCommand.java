@@ -87,14 +87,13 @@ final class BaselineCommand extends CommandGroup {
         description = "Accept this benchmark or variant instead, or 'all'; repeatable.")
     private List<String> named = new ArrayList<>();
 
-    @Mixin private GateMarginOptions gate;
+    @Mixin private GateMarginOption margin;
 
     @Override
     protected ExitCode run() {
       StoredRun stored = StoredRun.read(run);
-      if (!accept && (!named.isEmpty() || gate.given())) {
-        throw new UsageException(
-            "--benchmark, --margin and --calibration choose what is accepted; add --accept");
+      if (!accept && (!named.isEmpty() || margin.given())) {
+        throw new UsageException("--benchmark and --margin choose what is accepted; add --accept");
       }
       Baselines store = accept ? accept(stored, Baselines.in(folder)) : promote(stored);
       store
@@ -122,7 +121,7 @@ final class BaselineCommand extends CommandGroup {
 
     private Baselines accept(StoredRun stored, Baselines store) {
       List<Point> failed =
-          new BaselineGate(store, name, "").toAccept(stored, gate.comparisons().margins(stored));
+          new BaselineGate(store, name, "").toAccept(stored, margin.choice().margins(stored));
       // A removed benchmark is only among those that failed.
       List<Point> known =
           Stream.concat(stored.observations().stream().map(Observation::point), failed.stream())

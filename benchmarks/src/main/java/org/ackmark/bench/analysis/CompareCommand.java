@@ -6,7 +6,6 @@ import java.util.List;
 import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.ci.DeclaredGuarantees;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.files.StoredRun;
@@ -77,19 +76,15 @@ final class CompareCommand extends AckmarkCommand {
   }
 
   private List<Comparison> compared() {
-    Comparisons comparisons = options.comparisons();
+    Gate gate = options.gate();
     if (runs.size() == 1) {
       if (across != null) {
         throw new UsageException("--across needs two runs: a base and a candidate");
       }
-      return options.compareArms(StoredRun.inPlace(runs.getFirst()));
+      return gate.compare(StoredRun.inPlace(runs.getFirst()));
     }
     List<StoredRun> base = StoredRun.oneOrAllUnder(runs.getFirst());
     List<StoredRun> candidate = StoredRun.oneOrAllUnder(runs.getLast());
-    return List.of(
-        across != null
-            ? comparisons.across(base, candidate)
-            : DeclaredGuarantees.ofRuns(base.getLast(), candidate.getLast())
-                .applyTo(comparisons.runs(base, candidate)));
+    return List.of(across != null ? gate.across(base, candidate) : gate.compare(base, candidate));
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.results.ResultsException;
-import org.ackmark.results.ci.DeclaredGuarantees;
+import org.ackmark.results.baseline.BaselineGate;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.ComparisonTable;
 import org.ackmark.results.compare.Outcome;
@@ -27,18 +27,13 @@ public final class ComparisonOptions {
       paramLabel = "PERCENT",
       description =
           "Largest slowdown to tolerate, such as 5%%, which allows a factor of 1.05 (default: the"
-              + " run's own margin, a calibrated one, or else 10%%).")
+              + " run's own margin, or else 10%%).")
   private String margin;
-
-  @Option(
-      names = "--calibration",
-      description = "Read the tolerance margins from this calibration file.")
-  private Path calibration;
 
   @Option(
       names = "--arm",
       description = "The build to compare with the base build (default: every candidate).")
-  String arm;
+  private String arm;
 
   @Option(
       names = "--out",
@@ -52,9 +47,7 @@ public final class ComparisonOptions {
 
   /** Compares the speed and the declared guarantees of a run's candidates with its base. */
   public List<Comparison> compareArms(StoredRun run) {
-    return comparisons().arms(run, arm).stream()
-        .map(it -> DeclaredGuarantees.ofArm(run, it.candidate().name()).applyTo(it))
-        .toList();
+    return gate().compare(run);
   }
 
   /**
@@ -63,11 +56,15 @@ public final class ComparisonOptions {
    * @throws org.ackmark.bench.input.UsageException if the text is invalid
    */
   public static double parseMargin(String text) {
-    return Comparisons.percent(text);
+    return MarginChoice.percent(text);
   }
 
-  Comparisons comparisons() {
-    return new Comparisons(margin, calibration);
+  Gate gate() {
+    return gate(null, BaselineGate.MAIN, null);
+  }
+
+  Gate gate(Path baselines, String name, Path nights) {
+    return new Gate(new MarginChoice(margin), arm, baselines, name, nights, null);
   }
 
   /**

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.results.Arm;
 import org.ackmark.results.baseline.BaselineGate;
 import org.ackmark.results.baseline.Baselines;
 import org.ackmark.results.baseline.CpuPool;
@@ -16,14 +17,16 @@ import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.JmhRounds;
 import org.ackmark.results.compare.Margins;
+import org.ackmark.results.compare.PairedComparison;
 import org.ackmark.results.compare.Side;
+import org.ackmark.results.compare.UnpairedComparison;
 import org.ackmark.results.crash.CrashResult;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.history.PairedNights;
 
 /**
- * Judges the speed and the guarantees of a run, for {@code ackmark gate} and for the CI job. It
- * reads files, and writes none. Immutable.
+ * Judges the speed and the guarantees of a run, for {@code gate} and the CI job, and compares
+ * builds for {@code compare} and {@code run}. It reads files, and writes none. Immutable.
  *
  * @param arm the build to compare with the base; null for every candidate
  * @param baselines the stored runs to compare with; null to compare the builds within the run
@@ -32,7 +35,7 @@ import org.ackmark.results.history.PairedNights;
  *     promote}
  */
 public record Gate(
-    Comparisons comparisons,
+    MarginChoice margin,
     String arm,
     Path baselines,
     String name,
@@ -49,22 +52,22 @@ public record Gate(
 
   /** Returns a gate that compares the builds within a run; null stands for the default margin. */
   public static Gate withMargin(String margin) {
-    return new Gate(new Comparisons(margin, null), null, null, BaselineGate.MAIN, null, null);
+    return new Gate(new MarginChoice(margin), null, null, BaselineGate.MAIN, null, null);
   }
 
   /** Returns a gate that compares with stored runs. */
   public Gate against(Path stored, String command) {
-    return new Gate(comparisons, arm, stored, name, nights, command);
+    return new Gate(margin, arm, stored, name, nights, command);
   }
 
   /** Returns a gate that keeps the regressions of earlier nights open. */
   public Gate after(Path earlier) {
-    return new Gate(comparisons, arm, baselines, name, earlier, acceptCommand);
+    return new Gate(margin, arm, baselines, name, earlier, acceptCommand);
   }
 
   /** Returns the margins by which the rounds are judged. */
   public Margins margins(JmhRounds rounds) {
-    return comparisons.margins(rounds.candidate().getLast());
+    return margin.margins(rounds.candidate().getLast());
   }
 
   /** Compares two builds of a JMH suite. */
@@ -87,28 +90,66 @@ public record Gate(
       return judge(JmhRounds.read(run));
     }
     StoredRun candidate = StoredRun.read(run);
-    if (baselines == null) {
-      requireArms(candidate);
-    }
     Judgement speed =
-        baselines == null
-            ? ofBuilds(candidate, comparisons.arms(candidate, arm))
-            : byBaselines(candidate);
+        baselines == null ? ofBuilds(candidate, speedOfBuilds(candidate)) : byBaselines(candidate);
     return speed.with(
         new CandidateBuild(candidate, speed.result()).judge(speed.lowered(), crashes));
   }
 
-  private static void requireArms(StoredRun candidate) {
-    if (candidate.fromJmh()) {
+  /** Compares the speed and the declared guarantees of a run's candidates with its base. */
+  List<Comparison> compare(StoredRun run) {
+    return speedOfBuilds(run).stream()
+        .map(it -> DeclaredGuarantees.ofArm(run, it.candidate().name()).applyTo(it))
+        .toList();
+  }
+
+  /** Compares the speed and the declared guarantees of runs from different times. */
+  Comparison compare(List<StoredRun> base, List<StoredRun> candidate) {
+    return DeclaredGuarantees.ofRuns(base.getLast(), candidate.getLast())
+        .applyTo(UnpairedComparison.of(base, candidate, marginsOfOneKind(base, candidate)));
+  }
+
+  /** Shows the effect of a change of environment, without a verdict. */
+  Comparison across(List<StoredRun> base, List<StoredRun> candidate) {
+    return UnpairedComparison.across(base, candidate, marginsOfOneKind(base, candidate));
+  }
+
+  /** Throws a UsageException if only some of the runs are JMH's own results. */
+  private Margins marginsOfOneKind(List<StoredRun> base, List<StoredRun> candidate) {
+    boolean jmh = candidate.getFirst().fromJmh();
+    if (Stream.concat(base.stream(), candidate.stream()).anyMatch(run -> run.fromJmh() != jmh)) {
+      throw new UsageException(
+          "JMH's JSON can't be compared with a run of Ackmark; specify two of the same kind");
+    }
+    return margin.margins(candidate.getFirst());
+  }
+
+  private List<Comparison> speedOfBuilds(StoredRun run) {
+    if (run.fromJmh()) {
       throw new UsageException(
           "a file of JMH holds only one build; specify the base's file or a directory of baselines"
-              + " with --baseline");
+              + " with gate --baseline");
     }
-    if (candidate.run().arms() == null || candidate.run().arms().isEmpty()) {
+    List<Arm> arms = run.run().arms() == null ? List.of() : run.run().arms();
+    if (arms.isEmpty()) {
       throw new UsageException(
-          "run %s measured only one build; compare it with stored runs using --baseline DIR, or measure two builds with run --against"
-              .formatted(candidate.run().id()));
+          "run %s measured only one build; compare it with stored runs using gate --baseline DIR, or measure two builds with run --against"
+              .formatted(run.run().id()));
     }
+    List<Arm> chosen =
+        arms.stream()
+            .filter(a -> arm == null ? a.role() == Arm.Role.CANDIDATE : a.name().equals(arm))
+            .toList();
+    if (chosen.isEmpty() && arm == null) {
+      chosen = run.run().arms(Arm.Role.CONTROL);
+    }
+    if (chosen.isEmpty()) {
+      List<String> names = arms.stream().map(Arm::name).toList();
+      throw new UsageException(
+          "run %s has no build '%s', only %s"
+              .formatted(run.run().id(), arm, String.join(", ", names)));
+    }
+    return PairedComparison.of(run, chosen, margin.margins(run));
   }
 
   private Judgement ofBuilds(StoredRun run, List<Comparison> builds) {
@@ -156,8 +197,8 @@ public record Gate(
     if (found instanceof RunFolder folder && folder.singleResult().isPresent()) {
       return byOneResult(folder.singleResult().orElseThrow(), candidate);
     }
-    BaselineGate gate = new BaselineGate(found, name, comparisons.options(), acceptCommand);
-    CpuPool series = gate.continuedBy(candidate, comparisons.margins(candidate));
+    BaselineGate gate = new BaselineGate(found, name, margin.option(), acceptCommand);
+    CpuPool series = gate.continuedBy(candidate, margin.margins(candidate));
     GateResult result = gate.result(series, Instant.now());
     DeclaredGuarantees declared = HeldGuarantees.of(candidate, found, name);
     String accept = "; " + Comparison.TO_ACCEPT + ": " + gate.acceptance().of(candidate);
@@ -170,7 +211,7 @@ public record Gate(
   }
 
   private Judgement byOneResult(StoredRun base, StoredRun candidate) {
-    Comparison files = comparisons.runs(List.of(base), List.of(candidate));
+    Comparison files = compare(List.of(base), List.of(candidate));
     return Judgement.of(
         GateResult.of(candidate.run().profileName(), candidate.environment(), List.of(files)));
   }

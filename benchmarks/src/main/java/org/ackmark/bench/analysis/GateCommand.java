@@ -93,8 +93,7 @@ final class GateCommand extends AckmarkCommand {
   protected ExitCode run() {
     Judgement found;
     try {
-      Gate gate = new Gate(options.comparisons(), options.arm, baselines, name, nights, null);
-      found = gate.judge(run, crashes.results());
+      found = options.gate(baselines, name, nights).judge(run, crashes.results());
     } catch (ResultsException | UsageException e) {
       // otherwise CI would report the previous build's result for this build
       GateResult failed = GateResult.failed("gate", null, e.getMessage());

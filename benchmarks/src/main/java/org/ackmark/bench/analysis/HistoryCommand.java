@@ -81,13 +81,13 @@ final class HistoryCommand extends ResultCommand {
       description = "Also write an HTML page with a chart for each benchmark to this file.")
   private Path out;
 
-  @Mixin private GateMarginOptions gate;
+  @Mixin private GateMarginOption margin;
 
   @Override
   protected ExitCode run() {
     double minChangePercent = minChangePercent();
     Path runs = folder == null ? Checkout.runs() : folder;
-    History all = History.read(runs, metric, gate.comparisons()::margins);
+    History all = History.read(runs, metric, margin.choice()::margins);
     List<Annotation> notes = notes(runs, annotations);
     notes.forEach(note -> warnOfUnknownVariant(note, all.variants()));
     History history = selected(all).searched(minChangePercent / 100).annotated(notes);
@@ -102,7 +102,7 @@ final class HistoryCommand extends ResultCommand {
 
   private double minChangePercent() {
     try {
-      double percent = Comparisons.number("--min-change", minChange);
+      double percent = MarginChoice.number("--min-change", minChange);
       if (percent >= 0 && percent < 1000) {
         return percent;
       }

@@ -249,7 +249,7 @@ class CompareCommandTest {
     assertFault(
         "margin '0.05' needs a percent sign: 0.05% or 5%?", "gate", run, "--margin", "0.05");
     assertEquals(ExitCode.OK.code(), Invocation.of("gate", run, "--margin", "5").code());
-    assertFault("compare it with stored runs using --baseline", "gate", single);
+    assertFault("compare it with stored runs using gate --baseline", "gate", single);
     assertFault("specify the results directory of a run", "compare", run + "/run.json", single);
   }
 

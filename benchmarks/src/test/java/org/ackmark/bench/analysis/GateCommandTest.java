@@ -24,7 +24,7 @@ class GateCommandTest {
     assertSays(1, "REGRESSED", "gate", "--baseline", old, jmh("slow", 80));
     assertSays(3, "the same results", "gate", "--baseline", old, old);
     assertSays(2, "olld.json", "gate", "--baseline", folder.resolve("olld.json"), old);
-    assertSays(2, "with --baseline", "gate", old);
+    assertSays(2, "with gate --baseline", "gate", old);
   }
 
   @Test

@@ -9,7 +9,7 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.RunStatus;
 import org.ackmark.results.compare.Acceptance;
 import org.ackmark.results.compare.RunLabel;
-import org.ackmark.results.compare.SessionComparison;
+import org.ackmark.results.compare.UnpairedComparison;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.text.Phrases;
 
@@ -39,11 +39,11 @@ public record Baseline(
 
   /** Returns whether it has enough runs to show the noise between runs. */
   public boolean isValid() {
-    return runs.size() >= SessionComparison.MIN_RUNS;
+    return runs.size() >= UnpairedComparison.MIN_RUNS;
   }
 
   public String sentence(Instant now) {
-    String days = Quantities.count(SessionComparison.days(runs), "day");
+    String days = Quantities.count(UnpairedComparison.days(runs), "day");
     return isValid()
         ? Phrases.joined(
             "; ", "%s is valid: %s runs on %s".formatted(name, runs.size(), days), caveat(now))
@@ -52,7 +52,7 @@ public record Baseline(
 
   String forming() {
     return "%s is forming: it has %s of %s required runs; promote more runs"
-        .formatted(name, runs.size(), SessionComparison.MIN_RUNS);
+        .formatted(name, runs.size(), UnpairedComparison.MIN_RUNS);
   }
 
   /** Returns what the dates of a valid baseline leave in doubt, or null. No verdict uses them. */
@@ -64,7 +64,7 @@ public record Baseline(
       return "the baseline's last run is from %s, so the machine may have changed since"
           .formatted(RunLabel.day(runs.getLast().run()));
     }
-    return SessionComparison.days(runs) < SessionComparison.MIN_DAYS
+    return UnpairedComparison.days(runs) < UnpairedComparison.MIN_DAYS
         ? "all runs of the baseline are from one day, so its noise may be larger than they show"
         : null;
   }
@@ -117,7 +117,7 @@ public record Baseline(
   Baseline forJudging(StoredRun candidate) {
     int earlier =
         (int) runs.stream().takeWhile(it -> !identity(it).equals(identity(candidate))).count();
-    if (earlier + 1 < runs.size() && earlier >= SessionComparison.MIN_RUNS) {
+    if (earlier + 1 < runs.size() && earlier >= UnpairedComparison.MIN_RUNS) {
       return until(earlier + 1).forJudging(candidate);
     }
     Object own = identity(candidate);

@@ -7,13 +7,13 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.ci.GateResult;
 import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
+import org.ackmark.results.compare.ForkAdvice;
 import org.ackmark.results.compare.GateReplay;
-import org.ackmark.results.compare.JmhComparison;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.Outcome;
 import org.ackmark.results.compare.SeriesComparison;
-import org.ackmark.results.compare.SessionComparison;
 import org.ackmark.results.compare.SetupChange;
+import org.ackmark.results.compare.UnpairedComparison;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.text.Phrases;
 import tools.jackson.databind.JsonNode;
@@ -106,16 +106,14 @@ public final class JudgedSeries {
       return SeriesComparison.of(replay, acceptance.of(run));
     }
     List<StoredRun> first = List.of(replay.firstResults(before.runs().size()));
-    return run.fromJmh()
-        ? JmhComparison.of(first, List.of(run), margins)
-        : SessionComparison.of(first, List.of(run), margins);
+    return UnpairedComparison.of(first, List.of(run), margins);
   }
 
   private Comparison withAdvice(Comparison forks) {
     List<String> notes = new ArrayList<>(forks.notes());
     // More forks would not help for long, because a valid baseline counts each run as one value.
     notes.replaceAll(
-        it -> it.startsWith(JmhComparison.MORE_FORKS) ? "the baseline " + before.forming() : it);
+        it -> it.startsWith(ForkAdvice.MORE_FORKS) ? "the baseline " + before.forming() : it);
     // A failed run never moves the reference, so only a person can replace a lucky first one.
     if (forks.outcome() == Outcome.REGRESSED) {
       notes.add(

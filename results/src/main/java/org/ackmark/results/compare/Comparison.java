@@ -4,8 +4,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.ackmark.results.Point;
-import org.ackmark.results.Run;
 import org.ackmark.results.SchemaVersion;
 import org.ackmark.results.tradeoff.RowNames;
 import org.ackmark.results.verdict.StoredVerdict;
@@ -64,21 +64,6 @@ public record Comparison(
     }
   }
 
-  /** Starts a comparison without excluded blocks, controls or differences of the environment. */
-  static ComparisonBuilder of(Run run, Design design, Side base, Side candidate) {
-    return ComparisonBuilder.builder()
-        .schemaVersion(SCHEMA)
-        .methodVersion(run.methodVersion())
-        .profileName(run.profileName())
-        .design(design)
-        .base(base)
-        .candidate(candidate)
-        .rules(Rules.STANDARD)
-        .dropped(List.of())
-        .controls(List.of())
-        .environment(List.of());
-  }
-
   /** Returns a copy with the verdict on the guarantee. Unless that has passed, the copy can't. */
   public Comparison with(Verdict kept) {
     String withheld =
@@ -119,6 +104,16 @@ public record Comparison(
     return open.isEmpty()
         ? this
         : with().effects(all).verdict(ChangeKind.REGRESSED).noVerdict(null).build();
+  }
+
+  /** Returns a copy with these notes before its own. */
+  public Comparison withFirstNotes(List<String> first) {
+    return withNotes(Stream.concat(first.stream(), notes.stream()).toList());
+  }
+
+  /** Returns a copy with these notes after its own. */
+  Comparison withLastNotes(List<String> last) {
+    return withNotes(Stream.concat(notes.stream(), last.stream()).toList());
   }
 
   /** Returns the names of its benchmarks. */

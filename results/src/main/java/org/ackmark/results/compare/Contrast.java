@@ -4,12 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Point;
 import org.ackmark.results.Run;
 import org.ackmark.results.jmh.JmhRun;
-import org.ackmark.results.jmh.JmhSettings;
 
 /**
  * The benchmark configurations on which a candidate build is compared with a base build. A
@@ -37,24 +35,10 @@ record Contrast(Run run, Coverage one, Coverage other) {
   }
 
   List<String> notes() {
-    if (JmhRun.isProfile(run.profile())) {
-      return jmhNotes();
-    }
     return one.points().stream()
         .filter(this::unsupported)
         .map(point -> point.title() + " can't run on this machine")
         .toList();
-  }
-
-  /** Only runs from different times are from JMH, and {@code one} is their candidate. */
-  private List<String> jmhNotes() {
-    List<String> changes =
-        one.points().stream()
-            .filter(other.points()::contains)
-            .flatMap(point -> JmhSettings.changes(other.knobs(point), one.knobs(point)).stream())
-            .distinct()
-            .toList();
-    return Stream.concat(JmhSettings.note(changes).stream(), Stream.of(JmhRun.CAVEAT)).toList();
   }
 
   /** Estimates the primary metrics, or else the secondary metrics that both sides have. */

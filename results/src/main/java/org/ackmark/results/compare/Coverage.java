@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.ackmark.results.Observation;
-import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Status;
 import org.ackmark.results.summary.Groups;
@@ -89,11 +88,6 @@ final class Coverage {
     return 2 * count(all, Status.DISTURBED) > all.size()
         ? side + " was " + counted(all, Status.DISTURBED)
         : null;
-  }
-
-  /** Returns the settings in the latest observation of one of {@link #points}. */
-  Parameters knobs(Point point) {
-    return of(point).getLast().knobs();
   }
 
   private List<Observation> of(Point point) {

@@ -34,8 +34,13 @@ final class Family {
     this.paired = design == Design.PAIRED_BLOCKS;
   }
 
-  List<Effect> judged(List<LogEffect> primaries) {
-    double[] adjusted = adjusted(primaries);
+  /** Returns the primary effects, with their verdicts unless there is an obstacle. */
+  List<Effect> judged(List<LogEffect> primaries, String obstacle) {
+    if (obstacle != null || primaries.isEmpty()) {
+      return shown(primaries, true);
+    }
+    double[] adjusted =
+        Holm.adjusted(primaries.stream().mapToDouble(it -> it.estimate().p()).toArray());
     return IntStream.range(0, adjusted.length)
         .mapToObj(i -> judged(primaries.get(i), adjusted[i], adjusted.length))
         .toList();
@@ -68,11 +73,6 @@ final class Family {
     return blocks;
   }
 
-  static double[] adjusted(List<LogEffect> primaries) {
-    double[] p = primaries.stream().mapToDouble(LogEffect::p).toArray();
-    return p.length == 0 ? p : Holm.adjusted(p);
-  }
-
   private Effect effect(
       LogEffect e,
       boolean primary,
@@ -93,11 +93,11 @@ final class Family {
         known ? percent(e.center()) : null,
         percent(e.interval().low()),
         percent(e.interval().high()),
-        known ? e.p() : null,
+        known ? e.estimate().p() : null,
         known ? pAdjusted : null,
         e.margin().percent(),
         e.margin().source(),
-        spread ? percent(e.sd()) : null,
+        spread ? percent(e.estimate().deviation()) : null,
         spread ? detectable(e) : null,
         verdict,
         more,
@@ -115,7 +115,7 @@ final class Family {
    * Returns the deviation of a difference: as measured for pairs, else √2 times that of one side.
    */
   private double spread(LogEffect e) {
-    return paired ? e.sd() : Math.sqrt(2) * e.sd();
+    return (paired ? 1 : Math.sqrt(2)) * e.estimate().deviation();
   }
 
   private static boolean beyond(LogEffect e) {
@@ -167,7 +167,7 @@ final class Family {
   }
 
   private Integer more(LogEffect e, double distance, double confidence, int min) {
-    if (e.sd() == 0 || distance == 0) {
+    if (spread(e) == 0 || distance == 0) {
       return null;
     }
     int enough =

@@ -43,7 +43,7 @@ public final class GateReplay {
     this.margins = margins;
     this.roundedMargins =
         margins.forRounding(runs.subList(Acceptance.firstRun(accepted), runs.size()));
-    this.values = new RunValues("the base", runs);
+    this.values = new RunValues("base", runs);
     Map<Point, Metric> judged =
         values.points().stream()
             .collect(Collectors.toMap(it -> it, runs.getLast().run()::primaryMetric));
@@ -141,14 +141,14 @@ public final class GateReplay {
   private boolean wasJudgedByForks(int index) {
     StoredRun run = runs.get(index);
     return index > 0
-        && index < SessionComparison.MIN_RUNS
+        && index < UnpairedComparison.MIN_RUNS
         && hasForks(run)
         && run.run().schemaVersion().minor() >= STORES_FAILED_RUNS;
   }
 
   private void failByForks(int run) {
     Set<Point> failed =
-        JmhComparison.of(List.of(firstResults(run)), List.of(runs.get(run)), margins)
+        UnpairedComparison.of(List.of(firstResults(run)), List.of(runs.get(run)), margins)
             .judged()
             .stream()
             .filter(it -> it.verdict() == ChangeKind.REGRESSED)

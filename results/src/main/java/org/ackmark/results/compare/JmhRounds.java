@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.Observation;
@@ -34,7 +35,7 @@ public record JmhRounds(
     List<StoredRun> candidate,
     Map<String, Integer> settled) {
   /** The rounds before the first verdict. */
-  public static final int MIN_ROUNDS = SessionComparison.MIN_RUNS;
+  public static final int MIN_ROUNDS = UnpairedComparison.MIN_RUNS;
 
   /** The rounds for which the confidence of the later verdicts suffices. */
   public static final int MAX_ROUNDS = 20;
@@ -203,12 +204,11 @@ public record JmhRounds(
         }
       }
     }
-    return JmhComparison.of(
+    ToIntFunction<Point> asked = it -> askedIn.getOrDefault(method(it), Integer.MAX_VALUE);
+    return UnpairedComparison.judged(
         base,
         candidate.stream().map(it -> only(known, it)).toList(),
-        margins,
-        confidence,
-        point -> askedIn.getOrDefault(method(point), Integer.MAX_VALUE));
+        (before, after) -> new ForkSamples(before, after, margins, confidence, asked));
   }
 
   private static Stream<Point> points(List<StoredRun> rounds) {

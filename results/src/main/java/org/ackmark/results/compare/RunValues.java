@@ -1,21 +1,27 @@
 package org.ackmark.results.compare;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ackmark.results.Arm;
 import org.ackmark.results.GateQuestion;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
+import org.ackmark.results.Run;
 import org.ackmark.results.Status;
 import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.jmh.JmhSettings;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.tradeoff.Tradeoffs;
 
@@ -26,26 +32,80 @@ import org.ackmark.results.tradeoff.Tradeoffs;
  */
 final class RunValues {
   private final List<Map<Point, List<Observation>>> runs;
-  private final String side;
+  private final String name;
   private final List<StoredRun> stored;
   private final Map<Integer, Map<Point, Double>> tableRates = new ConcurrentHashMap<>(); // by run
   private Coverage coverage; // null until it is needed
 
-  RunValues(String side, List<StoredRun> runs) {
+  /** Takes the runs of the side with this name, such as {@code base}. */
+  RunValues(String name, List<StoredRun> runs) {
     this.runs =
         runs.parallelStream()
             .map(run ->
                 run.observations().stream()
-                    .filter(o -> o.comparable() && counts(run, o.arm()))
+                    .filter(o -> counts(run, o.arm()))
                     .collect(Collectors.groupingBy(Observation::point)))
             .toList();
-    this.side = side;
+    this.name = name;
     this.stored = runs;
+  }
+
+  String name() {
+    return name;
+  }
+
+  List<StoredRun> stored() {
+    return stored;
+  }
+
+  Side side() {
+    return new Side(
+        name,
+        stored.stream().map(it -> it.run().id()).toList(),
+        stored.stream()
+            .flatMap(it -> Stream.ofNullable(it.run().measuredGit()))
+            .map(Run.Git::commit)
+            .distinct()
+            .toList());
   }
 
   /** Returns the points that have a valid measurement. */
   List<Point> points() {
-    return runs.stream().flatMap(run -> run.keySet().stream()).distinct().toList();
+    return runs.stream()
+        .flatMap(run -> run.keySet().stream())
+        .distinct()
+        .filter(point -> valid(point).findAny().isPresent())
+        .toList();
+  }
+
+  /** Returns the observations of each run, valid or not. */
+  List<List<Observation>> observations(Point point) {
+    return runs.stream().map(run -> run.getOrDefault(point, List.of())).toList();
+  }
+
+  /** Describes how the latest settings of JMH differ from the base's, in these benchmarks. */
+  List<String> changedSettings(RunValues base, Set<Point> points) {
+    List<String> changes = new ArrayList<>();
+    for (Point point : points) {
+      Parameters before = base.latestSettings(point);
+      Parameters after = latestSettings(point);
+      if (before != null && after != null) {
+        changes.addAll(JmhSettings.changes(before, after));
+      }
+    }
+    return changes.stream().distinct().toList();
+  }
+
+  private Parameters latestSettings(Point point) {
+    return observations(point).reversed().stream()
+        .filter(own -> !own.isEmpty())
+        .map(own -> own.getLast().knobs())
+        .findFirst()
+        .orElse(null);
+  }
+
+  private Stream<Observation> valid(Point point) {
+    return observations(point).stream().flatMap(List::stream).filter(Observation::comparable);
   }
 
   private static Coverage coverage(String side, List<StoredRun> runs) {
@@ -64,7 +124,7 @@ final class RunValues {
 
   Coverage coverage() {
     if (coverage == null) {
-      coverage = coverage(side, stored);
+      coverage = coverage("the " + name, stored);
     }
     return coverage;
   }
@@ -91,7 +151,7 @@ final class RunValues {
   }
 
   int validBlocks(Point point) {
-    return runs.stream().mapToInt(run -> run.getOrDefault(point, List.of()).size()).sum();
+    return (int) valid(point).count();
   }
 
   /** Returns whether any run has a value. */
@@ -125,7 +185,7 @@ final class RunValues {
     int count = 0;
     for (Observation each : own) { // no stream: this runs for every metric of every point
       double value = metric.of(each).orElse(0);
-      if (value > 0) {
+      if (value > 0 && each.comparable()) {
         all[count++] = Math.log(value);
       }
     }

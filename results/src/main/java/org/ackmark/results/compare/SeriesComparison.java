@@ -12,9 +12,7 @@ import java.util.stream.Stream;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
-import org.ackmark.results.compare.SessionComparison.Estimate;
 import org.ackmark.results.files.StoredRun;
-import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.Nights;
 import org.ackmark.results.stats.Standing;
 import org.ackmark.results.stats.Standing.State;
@@ -34,7 +32,7 @@ public final class SeriesComparison {
   private final RunValues runBefore;
   private final Map<Point, BenchmarkSeries> benchmarks;
   private final List<StoredRun> base;
-  private final SessionComparison sessions;
+  private final RunSamples samples;
   private final Family family = new Family(Design.SESSIONS);
 
   private SeriesComparison(GateReplay replay) {
@@ -43,12 +41,12 @@ public final class SeriesComparison {
     this.labels = RunLabel.of(replay.runs);
     this.accepted = replay.accepted;
     this.candidate = replay.runs.getLast();
-    this.candidateValues = new RunValues("the candidate", List.of(candidate));
+    this.candidateValues = new RunValues("candidate", List.of(candidate));
     this.series =
         IntStream.range(0, stored.size())
             .mapToObj(it -> withoutRemovedPoints(stored.get(it), it))
             .toList();
-    this.runBefore = new RunValues("the base", List.of(stored.getLast()));
+    this.runBefore = new RunValues("base", List.of(stored.getLast()));
     this.benchmarks = replay.judgedLast();
     Set<StoredRun> chosen = Collections.newSetFromMap(new IdentityHashMap<>());
     benchmarks.values().forEach(it -> chosen.addAll(it.reference()));
@@ -63,7 +61,7 @@ public final class SeriesComparison {
                 .mapToObj(series::get)
                 .toList()
             : series;
-    this.sessions = new SessionComparison(base, List.of(candidate), replay.roundedMargins);
+    this.samples = new RunSamples(base, List.of(candidate), replay.roundedMargins);
   }
 
   /**
@@ -76,15 +74,18 @@ public final class SeriesComparison {
   }
 
   private Comparison compared(String acceptance) {
-    String noVerdict = sessions.obstaclesInSeries();
+    String noVerdict = samples.obstacleInSeries();
     // The profile of JMH is only the list of its benchmarks, and its settings have their own note.
     List<String> notes = candidate.fromJmh() ? new ArrayList<>() : changes();
     if (noVerdict != null) {
-      Comparison shown = sessions.withoutVerdict(Design.TWO_RUNS, List.of(), noVerdict, notes);
-      return shown.withEffects(shown.effects().stream().map(this::failedIfLongUnmeasured).toList());
+      Comparison shown = UnpairedComparison.assembled(samples, Design.TWO_RUNS, noVerdict);
+      return shown
+          .withEffects(shown.effects().stream().map(this::failedIfLongUnmeasured).toList())
+          .withFirstNotes(samples.notes())
+          .withLastNotes(notes);
     }
     List<Effect> judged =
-        sessions.contrast().points().stream()
+        samples.contrast().points().stream()
             .map(this::judged)
             .map(this::failedIfLongUnmeasured)
             .map(this::withAgeOfFailure)
@@ -98,7 +99,12 @@ public final class SeriesComparison {
           failed == 1 ? "what failed" : "all that failed (add --benchmark NAME to choose)";
       notes.add(Comparison.TO_ACCEPT + " of " + what + ": " + acceptance);
     }
-    return sessions.withVerdict(judged, this::secondary, notes);
+    List<Effect> others = family.shown(samples.contrast().effects(false, this::secondary), false);
+    return samples
+        .assembly()
+        .comparison(Design.SESSIONS, judged, others, List.of(), null)
+        .withFirstNotes(samples.notes())
+        .withLastNotes(notes);
   }
 
   private List<String> changes() {
@@ -124,7 +130,7 @@ public final class SeriesComparison {
     if (own == null) {
       int first = Acceptance.firstRun(accepted, point);
       return shown(
-              sessions.none(
+              samples.unknown(
                   point, metric, since(first, point), candidateValues.sessions(point, metric)))
           .withVerdict(ChangeKind.INCONCLUSIVE);
     }
@@ -147,7 +153,7 @@ public final class SeriesComparison {
     ChangeKind passed = found.state() == State.IMPROVED ? ChangeKind.IMPROVED : ChangeKind.SAME;
     return shown(e)
         .with()
-        .pAdjusted(Math.min(1, e.p() * benchmarks.size()))
+        .pAdjusted(Math.min(1, e.estimate().p() * benchmarks.size()))
         .noisePercent(100 * Math.expm1(found.noise().deviation()))
         .detectablePercent(
             e.margin().blind() || found.noise().degrees() == 0
@@ -204,24 +210,19 @@ public final class SeriesComparison {
   private LogEffect estimate(Point point, Standing found) {
     Metric metric = primary(point);
     int sign = GateReplay.sign(metric);
-    Interval loss = found.interval();
-    return sessions.effect(
-        point,
-        metric,
-        sign * found.level(),
-        sign * (found.level() + found.loss()),
-        found.judgedRuns(),
-        new Estimate(
-            sign * found.loss(),
-            sign > 0 ? loss : new Interval(-loss.high(), -loss.low()),
-            found.pValue(),
-            found.noise().deviation()));
+    return samples
+        .effect(point, metric)
+        .estimated(
+            Math.exp(sign * found.level()),
+            Math.exp(sign * (found.level() + found.loss())),
+            found.judgedRuns(),
+            Estimate.ofSeries(found, sign));
   }
 
   private LogEffect secondary(Point point, Metric metric) {
     List<StoredRun> reference =
         benchmarks.containsKey(point) ? benchmarks.get(point).reference() : List.of();
-    return sessions.bySession(point, metric, new RunValues("the base", reference));
+    return samples.byRun(point, metric, new RunValues("base", reference));
   }
 
   /**

@@ -1,10 +1,14 @@
 /**
  * Tests whether a candidate build performs differently from a base build, and with what confidence.
  *
- * <p>{@link org.ackmark.results.compare.PairedComparison} compares builds that were measured
- * alternately in one run, and treats each measurement round as one sample. {@link
- * org.ackmark.results.compare.SessionComparison} compares separate runs, and treats each run as one
- * sample. Individual operations are never treated as independent samples.
+ * <p>Each source is reduced to samples: the blocks of a run with several builds by {@code
+ * BlockSamples}, separate runs by {@code RunSamples}, and files of JMH by {@code ForkSamples}.
+ * Individual operations are never treated as independent samples. An {@code Estimate} turns the
+ * samples of a metric into a {@code LogEffect}. The effects are judged by a {@link
+ * org.ackmark.results.compare.PairedComparison}, an {@link
+ * org.ackmark.results.compare.UnpairedComparison} or a {@link
+ * org.ackmark.results.compare.SeriesComparison}, and {@code Assembly} makes the one {@link
+ * org.ackmark.results.compare.Comparison} of them.
  *
  * <p>The benchmark profile declares one primary metric for each log variant. Only primary metrics
  * get a verdict, and their p values are corrected for multiple testing by Holm's method. A change

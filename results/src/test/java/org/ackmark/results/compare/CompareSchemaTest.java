@@ -39,7 +39,7 @@ class CompareSchemaTest {
     return Stream.of(
         PairedComparison.of(paired, Runs.CANDIDATE, FIVE),
         PairedComparison.of(few, Runs.CANDIDATE, FIVE),
-        SessionComparison.of(List.of(paired), List.of(few), FIVE));
+        UnpairedComparison.of(List.of(paired), List.of(few), FIVE));
   }
 
   @ParameterizedTest

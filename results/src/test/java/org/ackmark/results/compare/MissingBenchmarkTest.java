@@ -95,7 +95,8 @@ class MissingBenchmarkTest {
             .map(r -> changed(r, o -> is(o, SYNC) ? with("skipped", o) : o))
             .toList();
     assertEquals(
-        Outcome.SAME, SessionComparison.of(base, List.of(candidate("skipped", 12)), TEN).outcome());
+        Outcome.SAME,
+        UnpairedComparison.of(base, List.of(candidate("skipped", 12)), TEN).outcome());
   }
 
   @Test
@@ -160,7 +161,7 @@ class MissingBenchmarkTest {
                     "r" + i, Samples.START.plus(Duration.ofDays(i)), observations, List.of()))
             .toList();
     long before = allocatedBytes();
-    Comparison comparison = SessionComparison.of(runs.subList(0, 3), runs.subList(3, 4), TEN);
+    Comparison comparison = UnpairedComparison.of(runs.subList(0, 3), runs.subList(3, 4), TEN);
     long perPoint = (allocatedBytes() - before) / 3_000;
     assertTrue(perPoint < 100_000, "bytes=" + perPoint); // a list of all would be 400,000 or more
     assertEquals(3_000, comparison.judged().size());
@@ -192,7 +193,7 @@ class MissingBenchmarkTest {
   }
 
   private static Comparison sessions(StoredRun candidate) {
-    return SessionComparison.of(baseline(), List.of(candidate), TEN);
+    return UnpairedComparison.of(baseline(), List.of(candidate), TEN);
   }
 
   private static Comparison paired(String how, int blocks, Arm arm) {

@@ -45,7 +45,7 @@ class PassEvidenceTest {
   }
 
   private static Outcome of(List<StoredRun> base, StoredRun... candidate) {
-    return SessionComparison.of(base, List.of(candidate), MARGINS).outcome();
+    return UnpairedComparison.of(base, List.of(candidate), MARGINS).outcome();
   }
 
   @Test

@@ -24,10 +24,10 @@ import java.util.function.Supplier;
 import org.ackmark.results.Observation;
 import org.ackmark.results.ResultsException;
 import org.ackmark.results.baseline.BaselineStore;
-import org.ackmark.results.compare.JmhComparison;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
 import org.ackmark.results.compare.Outcome;
+import org.ackmark.results.compare.UnpairedComparison;
 import org.ackmark.results.files.RunDirectory;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.history.Headline;
@@ -312,7 +312,7 @@ class JmhRunTest {
     List<StoredRun> base = List.of(csv("UTF-8", "avgt,a.B.m,1," + before + ",s/op,"));
     List<StoredRun> candidate = List.of(csv("UTF-8", "avgt,a.B.m,1," + after + ",s/op,"));
     assertEquals(
-        expected, JmhComparison.of(base, candidate, Margins.all(Margin.DEFAULT)).outcome());
+        expected, UnpairedComparison.of(base, candidate, Margins.all(Margin.DEFAULT)).outcome());
   }
 
   private static List<String> scores(StoredRun run) {

@@ -22,7 +22,7 @@ import org.ackmark.results.baseline.BaselineStore;
 import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.Margin;
 import org.ackmark.results.compare.Margins;
-import org.ackmark.results.compare.SessionComparison;
+import org.ackmark.results.compare.UnpairedComparison;
 import org.ackmark.results.export.ExportedRun;
 import org.ackmark.results.export.Format;
 import org.ackmark.results.export.Selection;
@@ -134,7 +134,7 @@ class OutputsAgreeTest {
     Path promoted =
         new BaselineStore(folder.resolve("baselines")).promote(StoredRun.read(run), "main");
     List<Effect> effects =
-        SessionComparison.of(
+        UnpairedComparison.of(
                 List.of(StoredRun.read(promoted)), List.of(StoredRun.read(run)), margins)
             .judged();
     List<Series> history = History.read(folder.resolve("baselines"), null, _ -> margins).series();

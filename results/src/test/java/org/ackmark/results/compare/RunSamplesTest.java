@@ -10,10 +10,12 @@ import java.time.Instant;
 import java.util.List;
 import org.ackmark.results.Run;
 import org.ackmark.results.Samples;
+import org.ackmark.results.environment.Environment;
+import org.ackmark.results.environment.Kernel;
 import org.ackmark.results.files.StoredRun;
 import org.junit.jupiter.api.Test;
 
-class SessionComparisonTest {
+class RunSamplesTest {
   private static final Margins TEN = Margins.all(new Margin(10, "test"));
   private static final List<StoredRun> FOUR_DAYS =
       List.of(
@@ -91,9 +93,12 @@ class SessionComparisonTest {
 
   @Test
   void shouldNeverCallAnotherEnvironmentARegression() {
-    Comparison comparison =
-        SessionComparison.across(
-            FOUR_DAYS, List.of(run("e", 96, 10_000)), List.of("scheduler: none, mq-deadline"), TEN);
+    StoredRun slow = run("e", 96, 10_000);
+    Environment updated =
+        slow.environment().withKernel(new Kernel("Linux", "6.19.1", "kvm", "tsc", 86_400.5, 0.2));
+    StoredRun elsewhere =
+        new StoredRun(slow.path(), slow.run(), updated, slow.observations(), false);
+    Comparison comparison = UnpairedComparison.across(FOUR_DAYS, List.of(elsewhere), TEN);
     assertNull(comparison.verdict());
     assertEquals(Design.ENVIRONMENTS, comparison.design());
     assertEquals(-90, comparison.judged().getFirst().effectPercent(), 1);
@@ -101,7 +106,7 @@ class SessionComparisonTest {
   }
 
   private static Comparison compared(List<StoredRun> base, List<StoredRun> candidate) {
-    return SessionComparison.of(base, candidate, TEN);
+    return UnpairedComparison.of(base, candidate, TEN);
   }
 
   private static StoredRun run(String id, int hours, double rate) {

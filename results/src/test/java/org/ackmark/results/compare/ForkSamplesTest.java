@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
-class JmhComparisonTest {
+class ForkSamplesTest {
   private static final Margins FIVE = Margins.all(new Margin(5, "test"));
 
   @TempDir Path folder;
@@ -33,7 +33,7 @@ class JmhComparisonTest {
   }
 
   private static Comparison compare(StoredRun base, StoredRun candidate) {
-    return JmhComparison.of(List.of(base), List.of(candidate), FIVE);
+    return UnpairedComparison.of(List.of(base), List.of(candidate), FIVE);
   }
 
   private static String text(Comparison comparison) {
@@ -140,7 +140,9 @@ class JmhComparisonTest {
     StoredRun base = file(time("get", around(10)), time("put", 1), time("old", 1));
     StoredRun candidate = file(time("get", around(10)).put("jdkVersion", "25"), time("put", 1));
 
-    Comparison asRuns = SessionComparison.of(List.of(base), List.of(candidate), FIVE);
+    Comparison asRuns =
+        UnpairedComparison.judged(
+            List.of(base), List.of(candidate), (one, other) -> new RunSamples(one, other, FIVE));
 
     assertEquals(
         List.of("Maps.old avgt"),
@@ -161,8 +163,8 @@ class JmhComparisonTest {
     List<StoredRun> steady = List.of(first, file(time("get", 10.1)), file(time("get", 9.9)));
     List<StoredRun> slow = List.of(file(time("get", around(13))));
 
-    assertEquals(Outcome.INCONCLUSIVE, JmhComparison.of(noisy, slow, FIVE).outcome());
-    assertEquals(Outcome.REGRESSED, JmhComparison.of(steady, slow, FIVE).outcome());
+    assertEquals(Outcome.INCONCLUSIVE, UnpairedComparison.of(noisy, slow, FIVE).outcome());
+    assertEquals(Outcome.REGRESSED, UnpairedComparison.of(steady, slow, FIVE).outcome());
   }
 
   /** The last benchmark is slower by a factor. The others alternate by up to {@code noise}. */
