@@ -3,9 +3,9 @@ package org.ackmark.results.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.results.report.chart.AllRuns;
 import org.ackmark.results.report.chart.Chart;
-import org.ackmark.results.report.chart.Charts;
-import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.plot.Picture;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
@@ -19,19 +19,26 @@ final class ChartSection<P> {
   private static final double HALF = 510;
 
   private final Chart<P> chart;
-  private final List<String> names;
-  private final List<P> ofAllRuns = new ArrayList<>();
+  private final AllRuns<P> ofAllRuns;
+
+  /** The picture of each run, by its index. */
+  private final List<Picture> pictures = new ArrayList<>();
 
   private ChartSection(Chart<P> chart, List<RunView> runs) {
     this.chart = chart;
-    this.names = Charts.names(runs);
-    runs.forEach(run -> ofAllRuns.addAll(chart.shown(chart.panels(run))));
+    this.ofAllRuns = AllRuns.of(chart, runs);
+    for (RunView run : runs) {
+      List<P> panels = runs.size() == 1 ? ofAllRuns.panels() : chart.shown(chart.panels(run));
+      boolean drawable = !panels.isEmpty() && chart.drawable(panels);
+      pictures.add(drawable ? chart.picture(panels, ofAllRuns) : new Picture());
+    }
+    Picture.shareAxes(pictures);
   }
 
   /** Returns the section; empty if no run has data for the chart. */
   static <P> Optional<Element> of(Chart<P> chart, List<RunView> runs) {
     ChartSection<P> section = new ChartSection<>(chart, runs);
-    if (section.ofAllRuns.isEmpty()) {
+    if (section.ofAllRuns.panels().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(runs.size() == 1 ? section.single(runs.getFirst()) : section.pair(runs));
@@ -47,7 +54,7 @@ final class ChartSection<P> {
   }
 
   private Element single(RunView run) {
-    return filled(Html.section(chart.id, chart.heading, chart.message(ofAllRuns)), run);
+    return filled(Html.section(chart.id, chart.heading, chart.message(ofAllRuns.panels())), run);
   }
 
   private Element filled(Element section, RunView run) {
@@ -55,7 +62,7 @@ final class ChartSection<P> {
     List<P> panels = chart.shown(all);
     if (chart.drawable(panels)) {
       String caption = (chart.reading + " " + chart.remark(panels, all)).strip();
-      section.add(figure(panels, chart.id, BROAD, Html.text("figcaption", caption)));
+      section.add(figure(panels, 0, BROAD).add(Html.text("figcaption", caption)));
     }
     return section.add(numbers(panels));
   }
@@ -75,20 +82,14 @@ final class ChartSection<P> {
     Element caption = Html.text("figcaption", "unseen", chart.heading);
     return List.of(
         Html.text("p", "message", chart.message(panels)),
-        figure(panels, chart.id + number, HALF, caption),
+        figure(panels, number, HALF).add(caption),
         Html.text("p", "quiet", chart.remark(panels, all)),
         numbers(panels));
   }
 
-  private Element figure(List<P> panels, String id, double broad, Element caption) {
-    return Html.figure(broad, (width, size) -> drawn(panels, id + "-" + size.charAt(0), width))
-        .add(caption);
-  }
-
-  private Element drawn(List<P> panels, String id, double width) {
-    Canvas canvas = new Canvas(width, names);
-    chart.draw(panels, ofAllRuns, canvas);
-    return canvas.drawing(id, chart.message(panels), chart.reading);
+  private Element figure(List<P> panels, int run, double broad) {
+    return Html.figure(
+        pictures.get(run), broad, chart.id + run, chart.message(panels), chart.reading);
   }
 
   private Element numbers(List<P> panels) {

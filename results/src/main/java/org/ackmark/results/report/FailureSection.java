@@ -9,7 +9,6 @@ import org.ackmark.results.crash.FailureText;
 import org.ackmark.results.crash.GuaranteeViolation;
 import org.ackmark.results.crash.Timeline;
 import org.ackmark.results.report.chart.TimelineDrawing;
-import org.ackmark.results.report.svg.Canvas;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.text.Document;
 
@@ -49,14 +48,7 @@ final class FailureSection {
   private static void draw(Element section, String id, Timeline timeline) {
     TimelineDrawing drawing = new TimelineDrawing(timeline);
     String name = "The events before the crash";
-    Element figure =
-        Html.figure(
-            BROAD,
-            (width, size) -> {
-              Canvas canvas = new Canvas(width, List.of());
-              drawing.draw(canvas);
-              return canvas.drawing(id + "-" + size, name, TimelineDrawing.READING);
-            });
+    Element figure = Html.figure(drawing.picture(), BROAD, id, name, TimelineDrawing.READING);
     Element table =
         HtmlText.table(name + ", " + id, List.of("time", "where", "event", "fate"), drawing.rows());
     section

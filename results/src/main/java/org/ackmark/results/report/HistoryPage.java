@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -20,7 +19,7 @@ import org.ackmark.results.history.LeftOut;
 import org.ackmark.results.history.Series;
 import org.ackmark.results.history.Session;
 import org.ackmark.results.report.chart.HistoryChart;
-import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.plot.Picture;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.summary.Groups;
 import org.ackmark.results.text.Phrases;
@@ -142,25 +141,9 @@ public final class HistoryPage {
   }
 
   private static Element legend() {
-    Element legend = Element.of("ul", "legend history");
-    BiConsumer<String, String> item =
-        (cssClass, name) -> {
-          Canvas canvas = new Canvas(22, List.of());
-          HistoryChart.sample(canvas, cssClass);
-          legend.add(
-              Element.of("li")
-                  .add(canvas.drawing("key-" + cssClass.replace(' ', '-'), name, ""))
-                  .text(name));
-        };
-    item.accept("reference", "reference");
-    item.accept("limit", "limit");
-    item.accept("dots suspect", "suspect");
-    item.accept("dots failed", "failed");
-    item.accept("dots accepted", "accepted");
-    item.accept("dots excluded", "disturbed");
-    item.accept("setup", "machine or profile changed");
-    item.accept("annotated", "annotation");
-    return legend;
+    String description = "The lines and dots of the charts below";
+    return Html.figure(HistoryChart.legend(), 2 * CHART_WIDTH, "key", "Legend", description)
+        .also("history");
   }
 
   private void addSection(List<Element> sections, String id, String heading, List<Series> some) {
@@ -212,13 +195,8 @@ public final class HistoryPage {
   }
 
   private static Element figure(String id, Series series, String description) {
-    return Html.figure(
-        CHART_WIDTH,
-        (width, size) -> {
-          Canvas canvas = new Canvas(width, List.of());
-          new HistoryChart(series).draw(canvas);
-          return canvas.drawing(id + size.charAt(0), "Values by run", description);
-        });
+    Picture picture = new HistoryChart(series).picture();
+    return Html.figure(picture, CHART_WIDTH, id, "Values by run", description);
   }
 
   private static String latest(Series series) {

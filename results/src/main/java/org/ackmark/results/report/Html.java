@@ -2,6 +2,7 @@ package org.ackmark.results.report;
 
 import java.util.List;
 import java.util.function.BiFunction;
+import org.ackmark.results.report.plot.Picture;
 import org.ackmark.results.report.svg.Element;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Wrapping;
@@ -49,16 +50,18 @@ final class Html {
 
   /**
    * Returns a figure that is drawn twice; the style sheet shows the drawing that fits the screen.
-   *
-   * @param drawing draws for a width and its name, "broad" or "narrow"
+   * Screen readers read its title and description.
    */
-  static Element figure(double broad, BiFunction<Double, String, Element> drawing) {
+  static Element figure(
+      Picture picture, double broad, String id, String title, String description) {
     return Element.of("figure")
-        .add(Element.of("div", "drawn broad").add(drawing.apply(broad, "broad")))
+        .add(
+            Element.of("div", "drawn broad")
+                .add(picture.draw(broad).drawing(id + "-b", title, description)))
         .add(
             Element.of("div", "drawn narrow")
                 .with("hidden", "")
-                .add(drawing.apply(NARROW, "narrow")));
+                .add(picture.draw(NARROW).drawing(id + "-n", title, description)));
   }
 
   static Element facts() {

@@ -1,19 +1,17 @@
 package org.ackmark.results.report.chart;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.BackgroundUse;
 import org.ackmark.results.Breakdown;
-import org.ackmark.results.Quantities;
 import org.ackmark.results.answer.BackgroundBlocks;
 import org.ackmark.results.answer.BackgroundComparison;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.svg.Plot.Spot;
-import org.ackmark.results.report.svg.SeriesStyle;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.LinePlot;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Spot;
+import org.ackmark.results.report.plot.Stroke;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Phrases;
@@ -21,7 +19,7 @@ import org.ackmark.results.text.Phrases;
 /** Plots commit times over time, alone and beside background I/O, with its bursts shaded. */
 final class BurstChart extends Chart<BackgroundComparison> {
   private static final int MAX_PANELS = 3;
-  private static final double HEIGHT = 250;
+  private static final double HEIGHT = 160;
   private static final double NS_PER_SECOND = 1e9;
 
   BurstChart() {
@@ -76,44 +74,30 @@ final class BurstChart extends Chart<BackgroundComparison> {
   }
 
   @Override
-  public void draw(
-      List<BackgroundComparison> panels, List<BackgroundComparison> ofAllRuns, Canvas canvas) {
-    List<Breakdown.Timeline> all =
-        ofAllRuns.stream().flatMap(each -> drawn(each).stream()).map(BurstChart::timeline).toList();
-    LinearScale time =
-        LinearScale.upTo(
-            all.stream().mapToDouble(it -> it.maxNs().size() * (it.stepNs() / NS_PER_SECOND)));
-    LogScale latency = LogScale.around(all.stream().flatMap(it -> it.maxNs().stream()));
+  public Picture picture(List<BackgroundComparison> panels, AllRuns<BackgroundComparison> all) {
+    Picture picture = new Picture();
     for (BackgroundComparison panel : panels) {
-      canvas.title(canvas.strip(24), panel.title());
-      canvas.panels(
-          Math.max(1, drawn(panel).size()),
-          drawn(panel),
-          _ -> HEIGHT,
-          (place, frame) ->
-              draw(
-                  place,
-                  new Plot(canvas, frame, "", place.place().words(), 12, time, latency),
-                  canvas));
+      List<LinePlot> plots = drawn(panel).stream().map(BurstChart::plot).toList();
+      picture.heading(panel.title()).plots(plots.size(), plots);
     }
+    return picture;
   }
 
-  private static void draw(BackgroundBlocks place, Plot plot, Canvas canvas) {
+  private static LinePlot plot(BackgroundBlocks place) {
+    List<Long> maxNs = timeline(place).maxNs();
+    double step = timeline(place).stepNs() / NS_PER_SECOND;
+    Axis seconds = Axis.seconds("seconds").covering(maxNs.size() * step);
+    LinePlot plot =
+        new LinePlot("", place.place().words(), seconds, Axis.latency("longest"), HEIGHT);
     BackgroundUse use = place.typical().breakdown().background();
     for (BackgroundUse.Burst burst : use == null ? List.<BackgroundUse.Burst>of() : use.bursts()) {
-      double left = plot.x(burst.startNs() / NS_PER_SECOND);
-      double right = plot.x(burst.endNs() / NS_PER_SECOND);
-      canvas.box("burst", left, plot.frame().top(), right - left, plot.frame().height());
+      plot.shade("burst", burst.startNs() / NS_PER_SECOND, burst.endNs() / NS_PER_SECOND);
     }
-    Breakdown.Timeline steps = timeline(place);
-    List<Spot> spots = new ArrayList<>();
-    for (int i = 0; i < steps.maxNs().size(); i++) {
-      double ns = steps.maxNs().get(i).doubleValue();
-      if (ns > 0) {
-        spots.add(new Spot((i + 0.5) * steps.stepNs() / NS_PER_SECOND, ns, false, null));
-      }
-    }
-    plot.up(Quantities::exactTime).across(Quantities::plain, "seconds");
-    plot.line("", new SeriesStyle(place.place() == BackgroundPlace.ALONE ? 0 : 1), " thin", spots);
+    return plot.path(
+        place.place() == BackgroundPlace.ALONE ? "line thin c0" : "line thin c1",
+        Stroke.JOINED,
+        IntStream.range(0, maxNs.size())
+            .filter(i -> maxNs.get(i) > 0)
+            .mapToObj(i -> new Spot((i + 0.5) * step, maxNs.get(i))));
   }
 }

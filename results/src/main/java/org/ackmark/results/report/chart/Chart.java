@@ -1,7 +1,7 @@
 package org.ackmark.results.report.chart;
 
 import java.util.List;
-import org.ackmark.results.report.svg.Canvas;
+import org.ackmark.results.report.plot.Picture;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
 
@@ -64,6 +64,6 @@ public abstract class Chart<P> {
   /** Returns the data of a panel as a table. All panels must have the same headings. */
   public abstract Columns<?> numbers(P panel);
 
-  /** Draws the panels of one run, on axes that cover the panels of all runs. */
-  public abstract void draw(List<P> panels, List<P> ofAllRuns, Canvas canvas);
+  /** Describes the drawing of one run's panels. */
+  public abstract Picture picture(List<P> panels, AllRuns<P> all);
 }

@@ -3,7 +3,6 @@ package org.ackmark.results.report.chart;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
 
 /** Lists the charts of the HTML report and selects the charts that apply to a benchmark run. */
@@ -54,15 +53,5 @@ public final class Charts {
     List<P> panels = chart.shown(chart.panels(run));
     // A comparison leads even without a drawing, because its heading is the verdict.
     return !panels.isEmpty() && (chart instanceof ForestChart || chart.drawable(panels));
-  }
-
-  /** Returns the series names of the runs, so that each series looks the same in every chart. */
-  public static List<String> names(List<RunView> runs) {
-    return runs.stream()
-        .flatMap(run -> run.points().stream())
-        .map(PointResult::name)
-        .distinct()
-        .sorted()
-        .toList();
   }
 }

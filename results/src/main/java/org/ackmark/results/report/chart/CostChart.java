@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 import org.ackmark.results.Cost;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.Labels;
-import org.ackmark.results.report.svg.Lanes;
-import org.ackmark.results.report.svg.Lanes.Lane;
-import org.ackmark.results.report.svg.LinearScale;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.Lane;
+import org.ackmark.results.report.plot.LanePlot;
+import org.ackmark.results.report.plot.LanePlot.Label;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Spacing;
 import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
@@ -24,11 +24,7 @@ import org.ackmark.results.text.Columns;
 
 /** Draws bar charts of the I/O cost of a commit: syncs, bytes written and device flushes. */
 final class CostChart extends Chart<CostChart.Row> {
-  private static final double NAMES = 190;
-  private static final double NARROW_NAMES = 132;
-  private static final double GAP = 26;
-  private static final double VALUE = 46;
-  private static final double HEAD = 28;
+  private static final double LANE = 25;
   private static final double BAR = 11;
 
   /** Below this many syncs per commit, several commits share a sync. */
@@ -134,55 +130,25 @@ final class CostChart extends Chart<CostChart.Row> {
   }
 
   @Override
-  public void draw(List<Row> all, List<Row> ofAllRuns, Canvas canvas) {
-    List<Row> rows = all.subList(0, Math.min(MAX_ROWS, all.size()));
-    Lanes<Row> lanes = new Lanes<>(Lanes.bands(rows, Row::load), false);
-    List<Bars> kinds =
-        KINDS.stream()
-            .filter(kind -> all.stream().map(kind.value).anyMatch(Objects::nonNull))
-            .toList();
-    int across = canvas.broad() ? kinds.size() : 1;
-    for (int i = 0; i < kinds.size(); i += across) {
-      draw(kinds.subList(i, i + across), lanes, ofAllRuns, canvas);
+  public Picture picture(List<Row> rows, AllRuns<Row> all) {
+    List<Row> first = rows.subList(0, Math.min(MAX_ROWS, rows.size()));
+    LanePlot<Row> plot =
+        new LanePlot<>(first, Row::load, row -> new Label(row.point.name(), "", false), LANE);
+    for (Bars kind : KINDS) {
+      if (rows.stream().map(kind.value).anyMatch(Objects::nonNull)) {
+        Axis axis = new Axis(Spacing.FROM_ZERO, kind.title, Quantities::plain).covering(1);
+        plot.column(kind.title, 1, axis, (row, lane) -> bar(kind, row, lane));
+      }
     }
+    return Picture.of(1, Stream.of(plot));
   }
 
-  private static void draw(List<Bars> kinds, Lanes<Row> lanes, List<Row> ofAllRuns, Canvas canvas) {
-    Frame bands = canvas.strip(HEAD + lanes.height()).between(HEAD, 0);
-    double names = kinds.size() > 1 ? NAMES : NARROW_NAMES;
-    List<Frame> frames = bands.within(names, VALUE).columns(kinds.size(), VALUE + GAP);
-    lanes.grounds(canvas, bands);
-    List<Lane<Row>> rows = lanes.rows(bands);
-    for (int i = 0; i < kinds.size(); i++) {
-      Bars kind = kinds.get(i);
-      Frame frame = frames.get(i);
-      LinearScale scale =
-          LinearScale.upTo(
-              ofAllRuns.stream().map(kind.value).filter(Objects::nonNull).reduce(1.0, Math::max));
-      double one = frame.x(scale, 1);
-      canvas.text("panel", frame.left(), frame.top() - HEAD + 14, kind.title);
-      canvas.line("axis", frame.left(), frame.top(), frame.left(), frame.bottom());
-      canvas.line("grid", one, frame.top(), one, frame.bottom());
-      rows.stream()
-          .filter(lane -> kind.value.apply(lane.row()) != null)
-          .forEach(lane -> bar(kind, lane, frame, scale, canvas));
+  private static void bar(Bars kind, Row row, Lane lane) {
+    Double value = kind.value.apply(row);
+    if (value != null) {
+      String text = Quantities.ratio(value);
+      String tooltip = row.point.name() + ", " + row.load + ": " + text + " " + kind.title;
+      lane.bar("bar", 0, value, BAR, tooltip).value(value, text);
     }
-    lanes.names(canvas, bands);
-    for (Lane<Row> lane : rows) {
-      String name = Labels.fitted(lane.row().point.name(), names - 2 * Lanes.INSET);
-      canvas.text("label inband", Lanes.INSET, lane.words(), name);
-    }
-  }
-
-  private static void bar(
-      Bars kind, Lane<Row> lane, Frame frame, LinearScale scale, Canvas canvas) {
-    Row row = lane.row();
-    double value = kind.value.apply(row);
-    double end = frame.x(scale, value);
-    String text = Quantities.ratio(value);
-    canvas
-        .box("bar", frame.left(), lane.y() - BAR / 2, end - frame.left(), BAR)
-        .tooltip(row.point.name() + ", " + row.load + ": " + text + " " + kind.title);
-    canvas.text("value", end + 6, lane.y() + 4, text);
   }
 }

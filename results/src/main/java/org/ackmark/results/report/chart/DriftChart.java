@@ -1,6 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
@@ -13,12 +12,11 @@ import org.ackmark.results.Observation;
 import org.ackmark.results.ProbePoint;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.svg.Plot.Spot;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.LinePlot;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Spacing;
+import org.ackmark.results.report.plot.Spot;
 import org.ackmark.results.report.svg.SeriesStyle;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
@@ -31,8 +29,7 @@ final class DriftChart extends Chart<DriftChart.Data> {
   /** The largest ratio between probes that counts as stable: give or take a fifth. */
   private static final double STABLE = 1.5;
 
-  private static final double HEIGHT = 270;
-  private static final double NAMES = 66;
+  private static final double HEIGHT = 190;
 
   /** Two probes show no trend, so the message is enough. */
   private static final int MIN_PROBES = 3;
@@ -52,15 +49,12 @@ final class DriftChart extends Chart<DriftChart.Data> {
       return probe.block() >= blocks ? "at the end" : "before block " + (probe.block() + 1);
     }
 
-    void draw(Plot plot, String name, int index, String dash, Function<ProbePoint, Double> ns) {
-      List<Spot> spots = new ArrayList<>();
-      for (ProbePoint probe : probes) {
-        if (ns.apply(probe) != null) {
-          String tooltip = name + " " + place(probe) + ": " + Quantities.time(ns.apply(probe));
-          spots.add(new Spot(probe.block(), ns.apply(probe), false, tooltip));
-        }
-      }
-      plot.line(name, new SeriesStyle(index), dash, spots);
+    Stream<Spot> spots(String name, Function<ProbePoint, Double> ns) {
+      return probes.stream()
+          .map(probe -> {
+            String tooltip = name + " " + place(probe) + ": " + Quantities.time(ns.apply(probe));
+            return new Spot(probe.block(), ns.apply(probe), false, tooltip);
+          });
     }
 
     String fate(ProbePoint probe) {
@@ -150,26 +144,15 @@ final class DriftChart extends Chart<DriftChart.Data> {
   }
 
   @Override
-  public void draw(List<Data> panels, List<Data> ofAllRuns, Canvas canvas) {
-    int maxBlocks = ofAllRuns.stream().mapToInt(Data::blocks).max().orElse(1);
-    LinearScale blocks = new LinearScale(0, Math.max(1, maxBlocks));
-    LogScale times =
-        LogScale.around(
-            ofAllRuns.stream()
-                .flatMap(data -> data.probes.stream())
-                .flatMap(probe -> Stream.of(p50Ns(probe), p99Ns(probe))));
-    for (Data data : panels) {
-      Plot plot = new Plot(canvas, canvas.strip(HEIGHT), "", "", NAMES, blocks, times);
-      Frame frame = plot.frame();
-      for (int block : data.disturbed) {
-        double width = plot.x(block + 1.0) - plot.x(block);
-        canvas.box("disturbed", plot.x(block), frame.top(), width, frame.height());
-      }
-      List<Double> whole = blocks.ticks(20).stream().filter(t -> t == Math.rint(t)).toList();
-      plot.up(Quantities::exactTime).across(whole, Quantities::plain, "blocks completed");
-      data.draw(plot, "p50", 0, "", DriftChart::p50Ns);
-      data.draw(plot, "p99", 1, " dashed", DriftChart::p99Ns);
-      plot.names();
-    }
+  public Picture picture(List<Data> panels, AllRuns<Data> all) {
+    Data data = panels.getFirst();
+    Axis blocks =
+        new Axis(Spacing.COUNTED, "blocks completed", Quantities::plain).covering(data.blocks);
+    LinePlot plot =
+        new LinePlot("", "", blocks, Axis.latency("probe"), HEIGHT)
+            .line("p50", new SeriesStyle(0), "", data.spots("p50", DriftChart::p50Ns))
+            .line("p99", new SeriesStyle(1), "dashed", data.spots("p99", DriftChart::p99Ns));
+    data.disturbed.forEach(block -> plot.shade("disturbed", block, block + 1.0));
+    return Picture.of(1, Stream.of(plot));
   }
 }

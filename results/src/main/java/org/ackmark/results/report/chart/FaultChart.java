@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,13 +13,11 @@ import org.ackmark.results.Fault;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.report.chart.FaultTimeSeries.Phase;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.Labels;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.LinePlot;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Spot;
+import org.ackmark.results.report.plot.Stroke;
 import org.ackmark.results.report.view.LatencySeries;
 import org.ackmark.results.report.view.LatencySeries.Interval;
 import org.ackmark.results.report.view.PointResult;
@@ -33,10 +30,8 @@ import org.ackmark.results.text.Phrases;
 final class FaultChart extends Chart<FaultChart.Panel> {
   private static final int MAX_PANELS = 12;
 
-  private static final double HEIGHT = 274;
-  private static final double UPPER = 186;
-  private static final double LOWER_TOP = 158;
-  private static final double LOWER = 60;
+  private static final double UPPER = 96;
+  private static final double LOWER = 64;
 
   /** A point that retains at least this share of its throughput counts as unaffected. */
   private static final double KEPT = 0.9;
@@ -236,46 +231,15 @@ final class FaultChart extends Chart<FaultChart.Panel> {
   }
 
   @Override
-  public void draw(List<Panel> panels, List<Panel> ofAllRuns, Canvas canvas) {
-    List<Interval> slices = ofAllRuns.stream().flatMap(Panel::slices).toList();
-    double begin = slices.stream().mapToDouble(Interval::startSeconds).min().orElse(0);
-    double end = slices.stream().mapToDouble(Interval::endSeconds).max().orElse(1);
-    LinearScale seconds = new LinearScale(Math.min(begin, 0), Math.max(end, Math.ulp(1.0)));
-    LogScale times = LogScale.around(slices.stream().map(Interval::boundNs));
-    canvas.panels(
-        Math.min(2, panels.size()),
-        panels,
-        _ -> HEIGHT,
-        (panel, place) -> {
-          LinearScale perSecond = perSecond(panel, ofAllRuns);
-          Plot rates =
-              new Plot(canvas, place.high(UPPER), panel.title(), panel.unit, 8, seconds, perSecond);
-          Plot tails = rates.below(place.top() + LOWER_TOP, LOWER, times);
-          List.of(rates, tails).forEach(plot -> ground(panel, plot, canvas));
-          rates.up(Quantities::roundRate);
-          tails.up(Quantities::exactTime).across(Quantities::plain, "seconds since the fault");
-          canvas.text("quiet", place.left(), tails.frame().top() - 10, "p99");
-          List.of(rates, tails).forEach(plot -> marks(panel, plot, plot == rates, canvas));
-          panel.courses.forEach(course -> {
-            throughput(panel, course, rates, canvas);
-            tails(course, tails, canvas);
-          });
-        });
+  public Picture picture(List<Panel> panels, AllRuns<Panel> all) {
+    return Picture.of(2, panels.stream().map(FaultChart::plot));
   }
 
-  /**
-   * Returns a scale from zero to this point's maximum in all runs, so that sides are comparable.
-   */
-  private static LinearScale perSecond(Panel panel, List<Panel> ofAllRuns) {
-    return LinearScale.upTo(
-        ofAllRuns.stream()
-            .filter(other -> other.title().equals(panel.title()))
-            .flatMap(Panel::slices)
-            .mapToDouble(Interval::perSecond));
-  }
-
-  /** Returns the labelled start of the fault, and its end if it ended during the observation. */
-  private static SortedMap<Double, String> ends(Panel panel) {
+  private static LinePlot plot(Panel panel) {
+    Axis seconds = Axis.seconds("seconds since the fault");
+    LinePlot rates =
+        new LinePlot(panel.title(), panel.unit, seconds, Axis.rate(panel.title()), UPPER);
+    LinePlot tails = rates.below("p99", Axis.latency("p99"), LOWER);
     double end = panel.courses.stream().mapToDouble(FaultTimeSeries::end).max().orElse(0);
     double over = panel.courses.stream().mapToDouble(FaultTimeSeries::overSeconds).max().orElse(0);
     SortedMap<Double, String> ends = new TreeMap<>();
@@ -283,71 +247,41 @@ final class FaultChart extends Chart<FaultChart.Panel> {
     if (over < end) {
       ends.put(over, "back");
     }
-    return ends;
+    for (LinePlot plot : List.of(rates, tails)) {
+      plot.shade("tinted", 0, Math.min(over, end));
+      ends.keySet().forEach(at -> plot.rules("fault", at));
+    }
+    for (FaultTimeSeries course : panel.courses) {
+      rates.path(
+          course.unreliable() ? "line thin c0 dashed" : "line thin c0",
+          Stroke.JOINED,
+          levels(course.slices().stream(), Interval::perSecond),
+          tooltip(panel, course));
+    }
+    Stream<Interval> silent = panel.slices().filter(it -> it.count() == 0);
+    Stream<Interval> few = panel.slices().filter(it -> it.count() > 0 && it.p99Ns() == null);
+    Stream<Interval> many = panel.slices().filter(it -> it.p99Ns() != null);
+    tails.path("line bound c1", Stroke.PAIRS, levels(few, Interval::boundNs));
+    tails.path("line c1", Stroke.PAIRS, levels(many, Interval::boundNs));
+    return rates.path("silent", Stroke.PAIRS, levels(silent, _ -> 0)).above("faultname", ends);
   }
 
-  private static void ground(Panel panel, Plot plot, Canvas canvas) {
-    SortedMap<Double, String> ends = ends(panel);
-    double from = plot.x(0);
-    double to = ends.size() == 1 ? plot.frame().right() : plot.x(ends.lastKey());
-    canvas.box("tinted", from, plot.frame().top(), to - from, plot.frame().height());
+  /** Returns the value of each interval twice: at its start and at its end. */
+  private static Stream<Spot> levels(Stream<Interval> slices, Function<Interval, Number> value) {
+    return slices.flatMap(it ->
+        Stream.of(
+            new Spot(it.startSeconds(), value.apply(it)),
+            new Spot(it.endSeconds(), value.apply(it))));
   }
 
-  private static void marks(Panel panel, Plot plot, boolean named, Canvas canvas) {
-    Frame frame = plot.frame();
-    double free = frame.left() + 8; // beside the unit
-    for (Map.Entry<Double, String> end : ends(panel).entrySet()) {
-      double x = plot.x(end.getKey());
-      canvas.line("fault", x, frame.top(), x, frame.bottom());
-      if (named) {
-        free = Math.max(free, x);
-        canvas.text("faultname", free, frame.top() - 12, end.getValue());
-        free += Labels.width(end.getValue()) + 6;
-      }
-    }
-  }
-
-  private static void throughput(Panel panel, FaultTimeSeries course, Plot plot, Canvas canvas) {
-    SvgPath steps = new SvgPath();
-    SvgPath silent = new SvgPath();
-    for (Interval slice : course.slices()) {
-      double from = plot.x(slice.startSeconds());
-      double to = plot.x(slice.endSeconds());
-      double y = plot.y(slice.perSecond());
-      steps.through(from, y).to(to, y);
-      if (slice.count() == 0) {
-        silent.jump(from, plot.frame().bottom()).to(to, plot.frame().bottom());
-      }
-    }
-    String tooltip =
-        "%s, block %s: throughput went from %s to %s %s, longest outage %s"
-            .formatted(
-                panel.title(),
-                course.block() + 1,
-                Quantities.rate(FaultTimeSeries.perSecond(course.in(Phase.BEFORE))),
-                Quantities.rate(FaultTimeSeries.perSecond(course.in(Phase.DURING))),
-                panel.unit,
-                LatencySeries.seconds(course.silenceSeconds()));
-    String dashed = course.unreliable() ? " dashed" : "";
-    canvas.path("line thin c0" + dashed, steps).tooltip(tooltip);
-    if (!silent.empty()) {
-      canvas.path("silent", silent);
-    }
-  }
-
-  /** Draws a line for each interval's p99, thin where only the maximum is known. */
-  private static void tails(FaultTimeSeries course, Plot plot, Canvas canvas) {
-    Map<String, SvgPath> paths = new TreeMap<>();
-    for (Interval slice : course.slices()) {
-      if (slice.count() > 0) {
-        double y = plot.y(slice.boundNs());
-        paths
-            .computeIfAbsent(
-                slice.p99Ns() == null ? "line bound c1" : "line c1", _ -> new SvgPath())
-            .jump(plot.x(slice.startSeconds()), y)
-            .to(plot.x(slice.endSeconds()), y);
-      }
-    }
-    paths.forEach((cssClass, path) -> canvas.path(cssClass, path));
+  private static String tooltip(Panel panel, FaultTimeSeries course) {
+    return "%s, block %s: throughput went from %s to %s %s, longest outage %s"
+        .formatted(
+            panel.title(),
+            course.block() + 1,
+            Quantities.rate(FaultTimeSeries.perSecond(course.in(Phase.BEFORE))),
+            Quantities.rate(FaultTimeSeries.perSecond(course.in(Phase.DURING))),
+            panel.unit,
+            LatencySeries.seconds(course.silenceSeconds()));
   }
 }

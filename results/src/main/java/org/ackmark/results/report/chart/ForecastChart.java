@@ -1,5 +1,6 @@
 package org.ackmark.results.report.chart;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -11,14 +12,15 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
 import org.ackmark.results.Status;
 import org.ackmark.results.Terms;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.Labels;
-import org.ackmark.results.report.svg.Lanes;
-import org.ackmark.results.report.svg.Lanes.Lane;
-import org.ackmark.results.report.svg.LogScale;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.Lane;
+import org.ackmark.results.report.plot.LanePlot;
+import org.ackmark.results.report.plot.LanePlot.Label;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Picture.Key;
+import org.ackmark.results.report.plot.Spacing;
 import org.ackmark.results.report.svg.SeriesStyle;
+import org.ackmark.results.report.svg.Shape;
 import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
@@ -31,14 +33,8 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
   /** A time within this factor of its prediction counts as predicted. */
   private static final double AS_PREDICTED = 1.1;
 
-  private static final double KEY = 34;
-  private static final double NAMES = 130;
-  private static final double SPLIT = 70;
-  private static final double GAP = 24;
-  private static final double FACTORS = 160;
   private static final double BAR = 6;
   private static final double MARK = 4;
-  private static final double STEP = 13;
   private static final double LANE = 33;
 
   record Pair(String name, Double measuredNs, Double predictedNs) {
@@ -92,10 +88,11 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
       return Quorums.reads(quorum) + Terms.quorum(quorum.writeQuorum(), quorum.replicas());
     }
 
-    String factors() {
-      return pairs().stream()
-          .map(pair -> pair.name + " " + pair.times())
-          .collect(Collectors.joining(", "));
+    Label words() {
+      return new Label(
+          unreliable() ? Mark.UNRELIABLE.note(quorum.level()) : quorum.level(),
+          pairs().stream().map(it -> it.name + " " + it.times()).collect(Collectors.joining(", ")),
+          false);
     }
 
     String label() {
@@ -103,11 +100,7 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
     }
   }
 
-  record Group(String title, List<Row> rows) {
-    Lanes<Row> lanes(Canvas canvas) {
-      return new Lanes<>(Lanes.bands(rows, Row::answers), !canvas.broad(), LANE);
-    }
-  }
+  record Group(String title, List<Row> rows) {}
 
   private static Stream<Row> rows(List<Group> groups) {
     return groups.stream().flatMap(group -> group.rows.stream());
@@ -191,99 +184,60 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
   }
 
   @Override
-  public void draw(List<Group> groups, List<Group> ofAllRuns, Canvas canvas) {
-    LogScale times =
-        LogScale.around(
-            rows(ofAllRuns)
-                .flatMap(row -> row.pairs().stream())
-                .flatMap(pair -> Stream.of(pair.measuredNs, pair.predictedNs)));
-    canvas.strip(KEY);
-    key(canvas);
+  public Picture picture(List<Group> groups, AllRuns<Group> all) {
+    List<Key> keys = new ArrayList<>();
+    for (String quantile : List.of("p50", "p99")) {
+      keys.add(new Key(style(quantile), true, quantile + " predicted"));
+      keys.add(new Key(style(quantile), false, quantile + " measured"));
+    }
+    keys.add(new Key(Shape.SQUARE, "network", "network"));
+    keys.add(new Key(Shape.SQUARE, "sync", "sync"));
+    Picture picture = new Picture().legend(keys);
     for (Group group : groups) {
-      Lanes<Row> lanes = group.lanes(canvas);
-      Frame place = canvas.strip(lanes.panelHeight());
-      Frame bands = place.between(Lanes.HEAD, Lanes.AXIS);
-      Frame shares = bands.within(canvas.broad() ? NAMES : Lanes.INSET, 0);
-      Frame frame = shares.within(SPLIT + GAP, canvas.broad() ? FACTORS : Lanes.INSET);
-      lanes.grounds(canvas, bands);
-      canvas.title(place, group.title);
-      canvas.axisBelow(frame, times, Quantities::exactTime, "submit to acknowledgement");
-      lanes.names(canvas, bands);
-      for (Lane<Row> lane : lanes.rows(bands)) {
-        Row row = lane.row();
-        String level =
-            row.unreliable() ? Mark.UNRELIABLE.note(row.quorum.level()) : row.quorum.level();
-        canvas.text("label inband", Lanes.INSET, lane.words(), level);
-        canvas.textBefore("value inband", place.width() - Lanes.INSET, lane.words(), row.factors());
-        split(row, shares.left(), lane.y(), canvas);
-        double y = lane.y() - STEP / 2;
-        for (Pair pair : row.pairs()) {
-          draw(row, pair, y, frame, times, canvas);
-          y += STEP;
-        }
-      }
+      // The shares have their own axis, since lengths on a logarithmic one do not add up.
+      Axis shares = new Axis(Spacing.EXACT, "%", Quantities::plain).covering(100);
+      LanePlot<Row> plot =
+          new LanePlot<>(group.rows, Row::answers, Row::words, LANE)
+              .column("latency", 4, Axis.latency("submit to acknowledgement"), ForecastChart::pairs)
+              .column("predicted median", 1.3, shares, ForecastChart::split);
+      picture.heading(group.title).plots(1, List.of(plot));
     }
+    return picture;
   }
 
-  /** Draws the legend. */
-  private static void key(Canvas canvas) {
-    double x = 5;
-    for (String name : List.of("p50", "p99")) {
-      String words = name + (canvas.broad() ? " predicted, measured" : "");
-      style(name).mark(canvas, x, 10, MARK, true);
-      style(name).mark(canvas, x + 12, 10, MARK, false);
-      canvas.text("quiet", x + 22, 14, words);
-      x += 44 + Labels.width(words);
-    }
-    shares(canvas, x, 10, 34, 0.5);
-    String words = canvas.broad() ? "predicted median: network, sync" : "network, sync";
-    canvas.text("quiet", x + 42, 14, words);
-  }
-
-  /**
-   * Draws the shares of network and sync on their own linear bar, since lengths on a logarithmic
-   * axis do not add up.
-   */
-  private static void split(Row row, double x, double y, Canvas canvas) {
+  private static void split(Row row, Lane lane) {
     Double network = row.networkNs();
     Double sync = row.syncNs();
     if (network != null && sync != null && network + sync > 0) {
-      shares(canvas, x, y, SPLIT, network / (network + sync))
-          .tooltip(
-              "%s: the predicted median consists of network time %s and sync time %s"
-                  .formatted(row.label(), Quantities.time(network), Quantities.time(sync)));
+      double percent = 100 * network / (network + sync);
+      String tooltip =
+          "%s: the predicted median consists of network time %s and sync time %s"
+              .formatted(row.label(), Quantities.time(network), Quantities.time(sync));
+      lane.bar("network", 0, percent, BAR, null).bar("sync", percent, 100, BAR, tooltip);
     }
-  }
-
-  private static Element shares(
-      Canvas canvas, double x, double y, double width, double networkShare) {
-    double network = width * networkShare;
-    canvas.box("network", x, y - BAR / 2, network, BAR);
-    return canvas.box("sync", x + network, y - BAR / 2, width - network, BAR);
   }
 
   private static SeriesStyle style(String quantile) {
     return new SeriesStyle(quantile.equals("p50") ? 0 : 1);
   }
 
-  /** Draws a prediction, the measured value, and the line between them. */
-  private static void draw(
-      Row row, Pair pair, double y, Frame frame, LogScale times, Canvas canvas) {
-    SeriesStyle style = style(pair.name);
-    double predicted = frame.x(times, pair.predictedNs);
-    double measured = frame.x(times, pair.measuredNs);
-    String between = pair.factor() >= 1 ? "queued " : "line thin dashed ";
-    canvas.line(between + style.colour(), predicted, y, measured, y);
-    style.mark(canvas, predicted, y, MARK, true);
-    style
-        .mark(canvas, measured, y, MARK, false)
-        .tooltip(
-            "%s %s: %s, predicted %s, %s"
-                .formatted(
-                    row.label(),
-                    pair.name,
-                    Quantities.time(pair.measuredNs),
-                    Quantities.time(pair.predictedNs),
-                    pair.times()));
+  /** Marks each prediction, the measured value, and the line between them. */
+  private static void pairs(Row row, Lane lane) {
+    for (Pair pair : row.pairs()) {
+      SeriesStyle style = style(pair.name);
+      String between = pair.factor() >= 1 ? "queued " : "line thin dashed ";
+      String tooltip =
+          "%s %s: %s, predicted %s, %s"
+              .formatted(
+                  row.label(),
+                  pair.name,
+                  Quantities.time(pair.measuredNs),
+                  Quantities.time(pair.predictedNs),
+                  pair.times());
+      lane.shifted(style.index() == 0 ? -BAR : BAR)
+          .line(between + style.colour(), pair.predictedNs, pair.measuredNs)
+          .mark(style.shape(), style.marker(true), pair.predictedNs, MARK, null)
+          .mark(style.shape(), style.marker(false), pair.measuredNs, MARK, tooltip);
+    }
   }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Terms;
@@ -14,14 +13,13 @@ import org.ackmark.results.compare.ChangeKind;
 import org.ackmark.results.compare.Comparison;
 import org.ackmark.results.compare.Effect;
 import org.ackmark.results.compare.EffectCells;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.Labels;
-import org.ackmark.results.report.svg.Lanes;
-import org.ackmark.results.report.svg.Lanes.Band;
-import org.ackmark.results.report.svg.Lanes.Lane;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.Lane;
+import org.ackmark.results.report.plot.LanePlot;
+import org.ackmark.results.report.plot.LanePlot.Label;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Spacing;
+import org.ackmark.results.report.svg.Shape;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
 import org.ackmark.results.text.Columns;
@@ -34,14 +32,8 @@ import org.ackmark.results.tradeoff.RowNames;
 final class ForestChart extends Chart<ForestChart.Panel> {
   private static final double MAX_AS_PERCENT = 200;
 
-  /** An interval beyond this percentage is drawn to the edge. */
-  private static final double MAX_PERCENT = 100;
-
-  private static final double NAMES = 330;
-  private static final double VERDICTS = 240;
-  private static final double HALF = 4.5;
-  private static final double TICK = 4;
-  private static final double BOLD = 1.15;
+  private static final double LANE = 25;
+  private static final double RADIUS = 5;
 
   /**
    * One effect, oriented so that more is better.
@@ -49,17 +41,14 @@ final class ForestChart extends Chart<ForestChart.Panel> {
    * @param control whether it compares the base with itself
    */
   record Row(String name, Effect effect, boolean control) {
-    /** Orients a percentage so that more is better; null for an unbounded end. */
-    private Double turned(Double percent) {
-      return percent == null || effect.higherIsBetter() ? percent : (Double) (-percent);
+    /** Orients a percentage so that more is better. */
+    double turned(double percent) {
+      return effect.higherIsBetter() ? percent : -percent;
     }
 
-    Double worse() {
-      return turned(effect.higherIsBetter() ? effect.lowPercent() : effect.highPercent());
-    }
-
-    Double better() {
-      return turned(effect.higherIsBetter() ? effect.highPercent() : effect.lowPercent());
+    Label label() {
+      return new Label(
+          name + ", " + effect.metric(), percent() + " " + verdict(), effect.primary() && !control);
     }
 
     String verdict() {
@@ -207,46 +196,15 @@ final class ForestChart extends Chart<ForestChart.Panel> {
   }
 
   @Override
-  public void draw(List<Panel> panels, List<Panel> ofAllRuns, Canvas canvas) {
-    double furthest =
-        rows(ofAllRuns)
-            .flatMapToDouble(ForestChart::extent)
-            .map(Math::abs)
-            .filter(percent -> percent <= MAX_PERCENT)
-            .max()
-            .orElse(MAX_PERCENT);
-    double edge = LinearScale.upTo(Math.max(1, furthest)).max();
-    LinearScale scale = new LinearScale(-edge, edge);
-    for (Panel panel : panels) {
-      Lanes<Row> lanes = new Lanes<>(List.of(new Band<>("", panel.rows)), !canvas.broad());
-      Frame place = canvas.strip(lanes.panelHeight());
-      Frame all = place.between(Lanes.HEAD, Lanes.AXIS);
-      Frame frame = canvas.broad() ? all.within(NAMES, VERDICTS) : all.within(10, 10);
-      List<Lane<Row>> rows = lanes.rows(all);
-      canvas.title(place, panel.title);
-      for (Lane<Row> lane : rows) { // the margin
-        double left = frame.x(scale, -lane.row().effect.marginPercent());
-        double right = frame.x(scale, lane.row().effect.marginPercent());
-        canvas.box("margin", left, lane.y() - 12, right - left, 24);
-      }
-      canvas.axisBelow(frame, scale, ForestChart::change, "right is better");
-      double zero = frame.x(scale, 0);
-      canvas.line("zero", zero, frame.top(), zero, frame.bottom());
-      for (Lane<Row> lane : rows) {
-        interval(lane.row(), lane.y(), frame, scale, canvas);
-        words(lane.row(), lane.words(), canvas);
-      }
-    }
+  public Picture picture(List<Panel> panels, AllRuns<Panel> all) {
+    return Picture.of(1, panels.stream().map(ForestChart::plot));
   }
 
-  private static DoubleStream extent(Row row) {
-    return Stream.of(
-            row.effect.effectPercent(),
-            row.effect.lowPercent(),
-            row.effect.highPercent(),
-            Double.valueOf(row.effect.marginPercent()))
-        .filter(Objects::nonNull)
-        .mapToDouble(Double::doubleValue);
+  private static LanePlot<Row> plot(Panel panel) {
+    Axis changes = new Axis(Spacing.CHANGE, "right is better", ForestChart::change);
+    return new LanePlot<>(panel.rows, _ -> "", Row::label, LANE)
+        .column(panel.title, 1, changes, ForestChart::marks)
+        .rule("zero", 0, "");
   }
 
   private static String change(double percent) {
@@ -255,43 +213,21 @@ final class ForestChart extends Chart<ForestChart.Panel> {
         : Quantities.plain(Math.abs(percent)) + " % " + (percent > 0 ? "better" : "worse");
   }
 
-  private static void interval(Row row, double y, Frame frame, LinearScale scale, Canvas canvas) {
+  private static void marks(Row row, Lane lane) {
+    Effect effect = row.effect;
     String state = row.control || row.verdict().isEmpty() ? "aside" : row.verdict();
-    double low = row.worse() == null ? frame.left() : frame.x(scale, row.worse());
-    double high = row.better() == null ? frame.right() : frame.x(scale, row.better());
-    SvgPath path = SvgPath.from(low, y).to(high, y);
-    end(path, low, y, row.worse() == null ? TICK : 0);
-    end(path, high, y, row.better() == null ? -TICK : 0);
-    canvas.path("interval " + state, path);
-    Double detectable = row.effect.detectablePercent();
-    if (detectable != null) {
-      for (double found : new double[] {-detectable, detectable}) {
-        double x = frame.x(scale, found);
-        canvas.line("found", x, y - TICK, x, y + TICK);
-      }
+    double low =
+        row.turned(Objects.requireNonNullElse(effect.lowPercent(), Double.NEGATIVE_INFINITY));
+    double high =
+        row.turned(Objects.requireNonNullElse(effect.highPercent(), Double.POSITIVE_INFINITY));
+    lane.bar("margin", -effect.marginPercent(), effect.marginPercent(), LANE - 1, null)
+        .interval("interval " + state, low, high);
+    if (effect.detectablePercent() != null) {
+      lane.tick("found", -effect.detectablePercent()).tick("found", effect.detectablePercent());
     }
-    double estimate = frame.x(scale, row.turned(row.effect.effectPercent()));
-    canvas
-        .box("estimate " + state, estimate - HALF, y - HALF, 2 * HALF, 2 * HALF)
-        .tooltip(
-            "%s, %s: %s, %s"
-                .formatted(row.name, row.effect.metric(), row.percent(), row.interval()));
-  }
-
-  /** Draws a cross bar, or an arrow if the interval is unbounded. */
-  private static void end(SvgPath path, double x, double y, double back) {
-    path.jump(x + back, y - TICK).to(x, y).to(x + back, y + TICK);
-  }
-
-  private static void words(Row row, double y, Canvas canvas) {
-    String cssClass = row.effect.primary() && !row.control ? "label verdictword" : "label";
-    String result = row.percent() + " " + row.verdict();
-    double room = canvas.broad() ? NAMES - 16 : canvas.width() / BOLD - Labels.width(result) - 8;
-    canvas.text(cssClass, 0, y, Labels.fitted(row.name + ", " + row.effect.metric(), room));
-    if (canvas.broad()) {
-      canvas.text(cssClass, canvas.width() - VERDICTS + 16, y, result);
-    } else {
-      canvas.textBefore(cssClass, canvas.width(), y, result);
-    }
+    String tooltip =
+        "%s, %s: %s, %s".formatted(row.name, effect.metric(), row.percent(), row.interval());
+    lane.mark(
+        Shape.SQUARE, "estimate " + state, row.turned(effect.effectPercent()), RADIUS, tooltip);
   }
 }

@@ -4,19 +4,16 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.latency.Timing;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.svg.Plot.Spot;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.HeatMap;
+import org.ackmark.results.report.plot.HeatMap.Cell;
+import org.ackmark.results.report.plot.LinePlot;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Spot;
 import org.ackmark.results.report.svg.SeriesStyle;
-import org.ackmark.results.report.svg.SvgPath;
 import org.ackmark.results.report.view.LatencySeries;
 import org.ackmark.results.report.view.LatencySeries.Interval;
 import org.ackmark.results.report.view.PointResult;
@@ -32,8 +29,7 @@ final class HeatChart extends Chart<HeatChart.Panel> {
   /** A stall stands out if it is this many times the usual maximum of an interval. */
   private static final double STANDS_OUT = 5;
 
-  private static final int TONES = 5;
-  private static final double HEIGHT = 262;
+  private static final double HEIGHT = 184;
 
   record Panel(String title, LatencySeries course) {
     Interval worst() {
@@ -119,30 +115,19 @@ final class HeatChart extends Chart<HeatChart.Panel> {
   }
 
   @Override
-  public void draw(List<Panel> panels, List<Panel> ofAllRuns, Canvas canvas) {
-    List<LatencySeries> courses = ofAllRuns.stream().map(Panel::course).toList();
-    LinearScale time = new LinearScale(0, LatencySeries.end(courses));
-    LogScale latency =
-        LogScale.around(
-            courses.stream()
-                .flatMap(course -> course.intervals().stream())
-                .flatMap(i ->
-                    Stream.concat(
-                        i.classes().keySet().stream().map(LatencySeries::lowerNs),
-                        Stream.of((double) i.maxNs()))));
-    for (Panel panel : panels) {
-      Plot plot =
-          new Plot(canvas, canvas.strip(HEIGHT), panel.title, "", 12, time, latency)
-              .up(Quantities::exactTime)
-              .across(Quantities::plain, "seconds");
-      cells(panel.course.intervals(), plot, canvas);
-      List<Spot> longest =
-          panel.course.intervals().stream()
-              .filter(i -> i.maxNs() > 0)
-              .map(HeatChart::spot)
-              .toList();
-      plot.line("", new SeriesStyle(1), " thin", longest);
-    }
+  public Picture picture(List<Panel> panels, AllRuns<Panel> all) {
+    return Picture.of(1, panels.stream().map(HeatChart::plot));
+  }
+
+  private static LinePlot plot(Panel panel) {
+    List<Interval> intervals = panel.course.intervals();
+    return new LinePlot(panel.title, "", Axis.seconds("seconds"), Axis.latency("commit"), HEIGHT)
+        .heat(new HeatMap(intervals.stream().flatMap(HeatChart::cells).toList()))
+        .line(
+            "",
+            new SeriesStyle(1),
+            "thin",
+            intervals.stream().filter(i -> i.maxNs() > 0).map(HeatChart::spot));
   }
 
   private static Spot spot(Interval interval) {
@@ -153,31 +138,15 @@ final class HeatChart extends Chart<HeatChart.Panel> {
     return new Spot(interval.middle(), interval.maxNs(), false, tooltip);
   }
 
-  /** Draws all cells of one tone as one path, which keeps files small. */
-  private static void cells(List<Interval> intervals, Plot plot, Canvas canvas) {
-    long maxCount =
-        intervals.stream()
-            .flatMap(interval -> interval.classes().values().stream())
-            .mapToLong(Long::longValue)
-            .max()
-            .orElse(1);
-    SortedMap<Integer, SvgPath> tones = new TreeMap<>();
-    for (Interval interval : intervals) {
-      double left = plot.x(interval.startSeconds());
-      double width = plot.x(interval.endSeconds()) - left;
-      for (int timeClass : new TreeSet<>(interval.classes().keySet())) {
-        double top = plot.y(LatencySeries.lowerNs(timeClass + 1));
-        double height = plot.y(LatencySeries.lowerNs(timeClass)) - top;
-        int tone = tone(interval.classes().get(timeClass), maxCount);
-        tones.computeIfAbsent(tone, _ -> new SvgPath()).box(left, top, width, height);
-      }
-    }
-    tones.forEach((tone, path) -> canvas.path("h" + tone, path));
-  }
-
-  /** Returns the tone on a logarithmic scale, so that the few commits of the tail stay visible. */
-  private static int tone(long count, long maxCount) {
-    double share = Math.log1p((double) count) / Math.log1p((double) maxCount);
-    return Math.clamp((int) (share * TONES) + 1, 1, TONES);
+  private static Stream<Cell> cells(Interval interval) {
+    return interval.classes().keySet().stream()
+        .sorted()
+        .map(timeClass ->
+            new Cell(
+                interval.startSeconds(),
+                interval.endSeconds(),
+                LatencySeries.lowerNs(timeClass),
+                LatencySeries.lowerNs(timeClass + 1),
+                interval.classes().get(timeClass)));
   }
 }

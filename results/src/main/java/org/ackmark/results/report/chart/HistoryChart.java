@@ -1,24 +1,22 @@
 package org.ackmark.results.report.chart;
 
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.history.GateMark;
 import org.ackmark.results.history.Series;
 import org.ackmark.results.history.Session;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.Labels;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.svg.Scale;
-import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.LinePlot;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Picture.Key;
+import org.ackmark.results.report.plot.Spacing;
+import org.ackmark.results.report.plot.Spot;
+import org.ackmark.results.report.plot.Stroke;
+import org.ackmark.results.report.svg.Shape;
 import org.ackmark.results.stats.Standing;
 
 /**
@@ -27,59 +25,52 @@ import org.ackmark.results.stats.Standing;
  * the pointer.
  */
 public record HistoryChart(Series series) {
-  private static final double HEIGHT = 220;
-  private static final double RIGHT = 34;
-  private static final double DATE_WIDTH = 110;
+  private static final double HEIGHT = 184;
 
-  /** What a plot leaves on its left, less a character: its ticks may be other ones. */
-  private static final double ROOM_FOR_LABELS = 40;
+  /** With more runs, a dot for each would hide the line. */
+  private static final int MAX_DOTS = 40;
 
-  private static final int MAX_TICKS = 8;
+  /** Returns the legend of all charts. */
+  public static Picture legend() {
+    return new Picture()
+        .legend(
+            List.of(
+                new Key(Shape.HORIZONTAL, "reference", "reference"),
+                new Key(Shape.HORIZONTAL, "limit", "limit"),
+                new Key(Shape.DOT, "dots suspect", "suspect"),
+                new Key(Shape.DOT, "dots failed", "failed"),
+                new Key(Shape.DOT, "dots accepted", "accepted"),
+                new Key(Shape.DOT, "dots excluded", "disturbed"),
+                new Key(Shape.VERTICAL, "setup", "machine or profile changed"),
+                new Key(Shape.VERTICAL, "annotated", "annotation")));
+  }
 
-  /** A smaller change of the reference or the limit is not drawn. */
-  private static final double MIN_STEP = 1.5;
-
-  /** More vertical lines would hide the values. */
-  private static final int MAX_LINES = 20;
-
-  public void draw(Canvas canvas) {
+  public Picture picture() {
     List<Session> runs = series.sessions();
-    Scale values = values();
-    double widest =
-        values.ticks(MAX_TICKS).stream().mapToDouble(it -> Labels.width(label(it))).max().orElse(0);
-    Plot plot =
-        new Plot(
-            canvas,
-            canvas
-                .strip(HEIGHT)
-                .between(-16, -26)
-                .within(Math.max(14, widest - ROOM_FOR_LABELS), 0),
-            "",
-            "",
-            RIGHT,
-            new LinearScale(0, Math.max(1, runs.size() - 1)),
-            values);
-    int gaps = Math.clamp(runs.size() - 1, 1, (int) (plot.frame().width() / DATE_WIDTH));
-    List<Double> ticks =
-        IntStream.rangeClosed(0, gaps)
-            .mapToObj(i -> Math.rint(i * (runs.size() - 1.0) / gaps))
-            .distinct()
-            .toList();
-    plot.up(this::label).across(ticks, it -> runs.get((int) it).day(), "");
-    events(canvas, plot, "setup", it -> it.setupChange() != null);
-    events(canvas, plot, "annotated", it -> !it.annotations().isEmpty());
-    canvas.path("reference", steps(plot, GateMark::reference));
-    canvas.path("limit", steps(plot, GateMark::limit));
-    SvgPath line = new SvgPath();
-    where(_ -> true).forEach(i -> line.through(plot.x(i), plot.y(runs.get(i).value())));
-    canvas.path("values", line);
-    canvas.path("dots", dots(plot, _ -> runs.size() <= 2 * MAX_LINES));
-    canvas.path("dots excluded", dots(plot, Session::doubtful));
-    canvas.path(
-        "dots suspect",
-        dots(plot, it -> it.gate() != null && it.gate().verdict() == Standing.State.SUSPECT));
-    canvas.path("dots failed", dots(plot, Session::failed));
-    canvas.path("dots accepted", dots(plot, it -> it.accepted() != null));
+    Axis days = new Axis(Spacing.COUNTED, "", it -> runs.get((int) it).day());
+    Axis values = new Axis(Spacing.CLOSE, series.metric(), this::label);
+    GateMark latest = runs.getLast().gate();
+    if (latest != null) { // the earlier limits of a young series are very wide
+      double highest = runs.stream().map(Session::value).reduce(latest.reference(), Math::max);
+      values.covering(latest.reference(), Math.min(latest.limit(), 2 * highest));
+    }
+    LinePlot plot =
+        new LinePlot("", "", days, values, HEIGHT)
+            .rules("setup", where(it -> it.setupChange() != null).asDoubleStream().toArray())
+            .rules("annotated", where(it -> !it.annotations().isEmpty()).asDoubleStream().toArray())
+            .path("reference", Stroke.STEPS, gates(GateMark::reference))
+            .path("limit", Stroke.STEPS, gates(GateMark::limit))
+            .path("values", Stroke.JOINED, spots(_ -> true))
+            .path("dots", Stroke.DOTS, spots(_ -> runs.size() <= MAX_DOTS))
+            .path("dots excluded", Stroke.DOTS, spots(Session::doubtful))
+            .path("dots suspect", Stroke.DOTS, spots(HistoryChart::suspect))
+            .path("dots failed", Stroke.DOTS, spots(Session::failed))
+            .path("dots accepted", Stroke.DOTS, spots(it -> it.accepted() != null));
+    return Picture.of(1, Stream.of(plot));
+  }
+
+  private static boolean suspect(Session run) {
+    return run.gate() != null && run.gate().verdict() == Standing.State.SUSPECT;
   }
 
   private String label(double value) {
@@ -88,70 +79,17 @@ public record HistoryChart(Series series) {
     return value == 0 ? "0" : longNumber ? Quantities.roundRate(value) : full;
   }
 
-  /** Draws a sample of a line or mark, for the legend. */
-  public static void sample(Canvas canvas, String cssClass) {
-    Frame place = canvas.strip(14);
-    canvas.path(
-        cssClass,
-        cssClass.startsWith("dots")
-            ? new SvgPath().dot(place.width() / 2, 7)
-            : cssClass.matches("setup|annotated")
-                ? SvgPath.from(place.width() / 2, 0).to(place.width() / 2, 14)
-                : SvgPath.from(0, 7).to(place.width(), 7));
-  }
-
-  /** Covers the latest limit only, because those of a young series are very wide. */
-  private Scale values() {
-    DoubleSummaryStatistics range =
-        series.sessions().stream().mapToDouble(Session::value).summaryStatistics();
-    Optional.ofNullable(series.sessions().getLast().gate())
-        .ifPresent(it -> {
-          range.accept(it.reference()); // a window of the last runs may be far from it
-          range.accept(Math.min(it.limit(), 2 * range.getMax()));
-        });
-    if (range.getMin() > 0 && range.getMax() > 10 * range.getMin()) {
-      return LogScale.around(Stream.of(range.getMin(), range.getMax()));
-    }
-    double room =
-        Math.max(range.getMax() - range.getMin(), range.getMax() > 0 ? range.getMax() / 2 : 1) / 8;
-    return new LinearScale(Math.max(0, range.getMin() - room), range.getMax() + room);
-  }
-
   private IntStream where(Predicate<Session> wanted) {
     return IntStream.range(0, series.sessions().size())
         .filter(i -> wanted.test(series.sessions().get(i)));
   }
 
-  private SvgPath dots(Plot plot, Predicate<Session> wanted) {
-    SvgPath path = new SvgPath();
-    where(wanted)
-        .forEach(i ->
-            path.dot(Math.rint(plot.x(i)), Math.rint(plot.y(series.sessions().get(i).value()))));
-    return path;
+  private Stream<Spot> spots(Predicate<Session> wanted) {
+    return where(wanted).mapToObj(i -> new Spot(i, series.sessions().get(i).value()));
   }
 
-  private void events(Canvas canvas, Plot plot, String cssClass, Predicate<Session> wanted) {
-    double top = plot.frame().top();
-    double bottom = where(wanted).count() > MAX_LINES ? top + 6 : plot.frame().bottom();
-    SvgPath path = new SvgPath();
-    where(wanted)
-        .mapToDouble(i -> 2 * Math.rint(plot.x(i) / 2))
-        .distinct()
-        .forEach(x -> path.jump(x, top).to(x, bottom));
-    canvas.path(cssClass, path);
-  }
-
-  private SvgPath steps(Plot plot, ToDoubleFunction<GateMark> value) {
-    SvgPath path = new SvgPath();
-    double drawn = 0;
-    for (int i : where(it -> it.gate() != null).toArray()) {
-      double x = Math.rint(plot.x(i));
-      double y = Math.rint(plot.y(value.applyAsDouble(series.sessions().get(i).gate())));
-      if (path.empty() || Math.abs(y - drawn) > MIN_STEP) {
-        path.step(x, y);
-        drawn = y;
-      }
-    }
-    return path.empty() ? path : path.step(plot.frame().right(), drawn);
+  private Stream<Spot> gates(Function<GateMark, Double> value) {
+    return where(it -> it.gate() != null)
+        .mapToObj(i -> new Spot(i, value.apply(series.sessions().get(i).gate())));
   }
 }

@@ -3,15 +3,13 @@ package org.ackmark.results.report.chart;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.StoredObjective;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.svg.Plot.Spot;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.LinePlot;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Spot;
 import org.ackmark.results.report.svg.SeriesStyle;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
@@ -23,12 +21,7 @@ import org.ackmark.results.tune.KnobCurve.Point;
  * and highlights the chosen value.
  */
 final class KnobChart extends Chart<KnobChart.Panel> {
-  private static final double HEIGHT = 310;
-  private static final double NAMES = 50;
-  private static final double RING = 8;
-
-  /** A logarithmic axis has no 0, so 0 is drawn this factor below the smallest other value. */
-  private static final double ZERO_GAP = 3;
+  private static final double HEIGHT = 216;
 
   /** A curve of a search. */
   record Panel(KnobCurve curve, StoredObjective objective) {
@@ -39,28 +32,6 @@ final class KnobChart extends Chart<KnobChart.Panel> {
 
     List<Point> points() {
       return curve.points();
-    }
-
-    /** Returns the position of a point on a logarithmic axis; names are equally far apart. */
-    double x(Point point) {
-      if (!curve.numeric()) {
-        return Math.pow(10, points().indexOf(point));
-      }
-      double smallest =
-          points().stream().mapToDouble(Point::value).filter(value -> value > 0).min().orElse(1);
-      return point.value() > 0 ? point.value().doubleValue() : smallest / ZERO_GAP;
-    }
-
-    LogScale across() {
-      double margin = curve.numeric() ? 1.3 : 3;
-      return new LogScale(x(points().getFirst()) / margin, x(points().getLast()) * margin);
-    }
-
-    String labelAt(double x) {
-      return points().stream()
-          .min(Comparator.comparingDouble(point -> Math.abs(x(point) - x)))
-          .orElseThrow()
-          .label();
     }
   }
 
@@ -108,65 +79,47 @@ final class KnobChart extends Chart<KnobChart.Panel> {
   }
 
   @Override
-  public void draw(List<Panel> panels, List<Panel> ofAllRuns, Canvas canvas) {
-    LogScale times =
-        LogScale.around(
-            ofAllRuns.stream()
-                .flatMap(panel ->
-                    panel.points().stream()
-                        .flatMap(point ->
-                            Stream.<Number>of(
-                                point.p50Ns(), panel.ns(point), panel.objective.limitNs()))));
+  public Picture picture(List<Panel> panels, AllRuns<Panel> all) {
     boolean manyNames =
         panels.stream().anyMatch(p -> !p.curve().numeric() && p.points().size() > 4);
-    canvas.panels(
-        manyNames ? 1 : Math.min(2, panels.size()),
-        panels,
-        _ -> HEIGHT,
-        (panel, place) -> draw(panel, place, times, canvas));
+    return Picture.of(manyNames ? 1 : 2, panels.stream().map(KnobChart::plot));
   }
 
-  private static void draw(Panel panel, Frame place, LogScale times, Canvas canvas) {
+  private static LinePlot plot(Panel panel) {
     KnobCurve curve = panel.curve();
-    String title = curve.knob() + " · " + curve.setting();
-    String below = "at " + Quantities.number(curve.ratePerSecond()) + " commits/s";
-    List<Double> ticks = panel.points().stream().map(panel::x).toList();
-    Plot plot =
-        new Plot(canvas, place, title, below, NAMES, panel.across(), times)
-            .up(Quantities::exactTime)
-            .across(ticks, panel::labelAt, curve.knob());
     String statistic = panel.objective.statistic();
-    if (panel.objective.limitNs() != null) {
-      plot.objective(statistic, panel.objective.limitNs());
-    }
-    series(plot, panel, statistic, new SeriesStyle(0), panel::ns);
-    if (!statistic.equals("p50")) {
-      series(plot, panel, "p50", new SeriesStyle(1), Point::p50Ns);
-    }
-    plot.names();
-    for (Point point : panel.points()) {
-      if (point.chosen()) {
-        double x = plot.x(panel.x(point));
-        double y = plot.y((double) panel.ns(point));
-        canvas.circle("promise", x, y, RING);
-        canvas.textAround("best label", x, y + RING + 15, "chosen: " + point.label());
+    Axis values = Axis.settings(curve.knob(), panel.points(), Point::label, Point::value);
+    String subtitle = "at " + Quantities.number(curve.ratePerSecond()) + " commits/s";
+    LinePlot plot =
+        new LinePlot(
+                curve.knob() + " · " + curve.setting(),
+                subtitle,
+                values,
+                Axis.latency("response"),
+                HEIGHT)
+            .objective(statistic, panel.objective.limitNs());
+    List<String> names = Stream.of(statistic, "p50").distinct().toList();
+    for (String name : names) {
+      List<Spot> spots = new ArrayList<>();
+      for (Point point : panel.points()) {
+        double x = values.tick(spots.size());
+        long ns = name.equals(statistic) ? panel.ns(point) : point.p50Ns();
+        String trials = Quantities.count(point.trials(), "trial");
+        String tooltip =
+            "%s %s: %s %s in %s"
+                .formatted(curve.knob(), point.label(), name, Quantities.time(ns), trials);
+        spots.add(new Spot(x, ns, !point.held(), tooltip));
+        if (point.chosen() && name.equals(statistic)) {
+          plot.ring(x, (double) ns, "chosen: " + point.label());
+        }
+      }
+      SeriesStyle style = new SeriesStyle(names.indexOf(name));
+      if (curve.numeric()) {
+        plot.line(name, style, "", spots.stream());
+      } else {
+        plot.points(name, style, spots); // nothing lies between two variants
       }
     }
-  }
-
-  /** Joins the marks only if the values are numbers: nothing lies between two variants. */
-  private static void series(
-      Plot plot, Panel panel, String name, SeriesStyle style, ToLongFunction<Point> ns) {
-    List<Spot> spots = new ArrayList<>();
-    for (Point point : panel.points()) {
-      String time = Quantities.time(ns.applyAsLong(point));
-      String trials = Quantities.count(point.trials(), "trial");
-      String tooltip =
-          "%s %s: %s %s in %s".formatted(panel.curve().knob(), point.label(), name, time, trials);
-      spots.add(new Spot(panel.x(point), (double) ns.applyAsLong(point), !point.held(), tooltip));
-    }
-    int joinedFrom = panel.curve().numeric() ? 0 : spots.size() - 1;
-    spots.subList(0, joinedFrom).forEach(spot -> plot.line("", style, "", List.of(spot)));
-    plot.line(name, style, "", spots.subList(joinedFrom, spots.size()));
+    return plot;
   }
 }

@@ -1,7 +1,6 @@
 package org.ackmark.results.report.chart;
 
 import java.util.Comparator;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.Guarantee;
@@ -9,12 +8,12 @@ import org.ackmark.results.Metric;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.svg.Plot.Spot;
-import org.ackmark.results.report.svg.Scale;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.LinePlot;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Spacing;
+import org.ackmark.results.report.plot.Spot;
+import org.ackmark.results.report.svg.SeriesStyle;
 import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
@@ -25,11 +24,8 @@ import org.ackmark.results.tradeoff.LoadNames;
 
 /** Draws response time against the offered rate, and marks the rates that were not sustained. */
 final class LoadChart extends Chart<LoadChart.Sweep> {
-  /** Rates that span more than this factor get a logarithmic axis. */
-  private static final double WIDE = 12;
 
-  private static final double HEIGHT = 300;
-  private static final double NAMES = 58;
+  private static final double HEIGHT = 206;
 
   /** A percentile, the name of its metric, and the dash style of its line. */
   private record Line(String name, String metric, String dash) {
@@ -41,9 +37,9 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
   private static final Line P99 = new Line("p99", Metric.RESPONSE_P99_NS.label(), "");
   private static final List<Line> LINES =
       List.of(
-          new Line("p99.9", Metric.RESPONSE_P999_NS.label(), " dotted"),
+          new Line("p99.9", Metric.RESPONSE_P999_NS.label(), "dotted"),
           P99,
-          new Line("p50", Metric.RESPONSE_P50_NS.label(), " dashed"));
+          new Line("p50", Metric.RESPONSE_P50_NS.label(), "dashed"));
 
   /** The points of one variant, by rising rate. */
   record Sweep(String title, String log, List<PointResult> steps) {
@@ -176,36 +172,19 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
   }
 
   @Override
-  public void draw(List<Sweep> sweeps, List<Sweep> ofAllRuns, Canvas canvas) {
-    List<PointResult> steps = ofAllRuns.stream().flatMap(sweep -> sweep.steps.stream()).toList();
-    DoubleSummaryStatistics offered =
-        steps.stream().mapToDouble(PointResult::offeredPerSecond).summaryStatistics();
-    Scale rates =
-        offered.getMax() > WIDE * offered.getMin()
-            ? LogScale.around(steps.stream().map(PointResult::offeredPerSecond))
-            : LinearScale.upTo(offered.getMax());
-    LogScale times =
-        LogScale.around(steps.stream().flatMap(step -> LINES.stream().map(line -> line.ns(step))));
-    canvas.panels(
-        Math.min(2, sweeps.size()),
-        sweeps,
-        _ -> HEIGHT,
-        (sweep, place) -> {
-          String below = "survives " + sweep.guarantee().label();
-          Plot plot =
-              new Plot(canvas, place, sweep.title, below, NAMES, rates, times)
-                  .up(Quantities::exactTime)
-                  .across(Quantities::roundRate, "offered commits/s");
-          for (Line line : LINES) {
-            List<Spot> spots =
-                sweep.steps.stream()
-                    .filter(step -> line.ns(step) != null)
-                    .map(step -> spot(line, step))
-                    .toList();
-            plot.line(line.name, canvas.style(sweep.name()), line.dash, spots);
-          }
-          plot.names();
-        });
+  public Picture picture(List<Sweep> sweeps, AllRuns<Sweep> all) {
+    return Picture.of(2, sweeps.stream().map(sweep -> plot(sweep, all.style(sweep.name()))));
+  }
+
+  private static LinePlot plot(Sweep sweep, SeriesStyle style) {
+    Axis rates =
+        new Axis(Spacing.FROM_ZERO_OR_LOGARITHMIC, "offered commits/s", Quantities::roundRate);
+    String subtitle = "survives " + sweep.guarantee().label();
+    LinePlot plot = new LinePlot(sweep.title, subtitle, rates, Axis.latency("response"), HEIGHT);
+    for (Line line : LINES) {
+      plot.line(line.name, style, line.dash, sweep.steps.stream().map(step -> spot(line, step)));
+    }
+    return plot;
   }
 
   private static Spot spot(Line line, PointResult step) {

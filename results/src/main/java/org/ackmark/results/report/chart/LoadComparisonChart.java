@@ -1,6 +1,5 @@
 package org.ackmark.results.report.chart;
 
-import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
@@ -10,11 +9,13 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.StoredObjective;
 import org.ackmark.results.answer.LoadCurve;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.Labels;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Plot;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.LinePlot;
+import org.ackmark.results.report.plot.LinePlot.Spread;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Picture.Key;
+import org.ackmark.results.report.plot.Spacing;
+import org.ackmark.results.report.plot.Spot;
 import org.ackmark.results.report.svg.SeriesStyle;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.report.view.Words;
@@ -24,10 +25,7 @@ import org.ackmark.results.tradeoff.LoadRanking.Row;
 
 /** Draws the latency of all logs against the offered rate, with a plot for each percentile. */
 final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
-  private static final double HEIGHT = 360;
-  private static final double RIGHT = 16;
-  private static final double LINE = 19;
-  private static final double MARK = 4;
+  private static final double HEIGHT = 282;
 
   /** The lines of one run. */
   record Curves(List<LoadCurve> all, LoadNames names, String sentence) {
@@ -39,21 +37,15 @@ final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
       return Stream.of(objective().statistic(), StoredObjective.P99, "p50").distinct().toList();
     }
 
+    SeriesStyle style(LoadCurve curve) {
+      return new SeriesStyle(all.indexOf(curve));
+    }
+
     /** The latency of an overloaded log only tells how long it was measured. */
     List<Row> drawn(LoadCurve curve, String statistic) {
       long highest = curve.highest().map(Row::rate).orElse(0L);
       return (names.hasLadder() ? curve.ladder() : curve.steps())
           .stream().filter(it -> it.rate() <= highest && it.ns(statistic) != null).toList();
-    }
-
-    Stream<Double> shownNs() {
-      return statistics().stream()
-          .flatMap(statistic ->
-              Stream.concat(
-                  Stream.ofNullable(objective().limitsNs().get(statistic)),
-                  all.stream()
-                      .flatMap(curve -> drawn(curve, statistic).stream())
-                      .flatMap(step -> step.nsByBlock(statistic).values().stream())));
     }
   }
 
@@ -102,43 +94,14 @@ final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
   }
 
   @Override
-  public void draw(List<Curves> panels, List<Curves> ofAllRuns, Canvas canvas) {
+  public Picture picture(List<Curves> panels, AllRuns<Curves> all) {
     Curves curves = panels.getFirst();
-    LogScale rates =
-        LogScale.around(
-            ofAllRuns.stream()
-                .flatMap(it -> it.all.stream())
-                .flatMap(it -> it.steps().stream())
-                .map(Row::rate));
-    LogScale times = LogScale.around(ofAllRuns.stream().flatMap(Curves::shownNs));
-    legend(curves.all, canvas);
-    canvas.panels(
-        2,
-        curves.statistics(),
-        _ -> HEIGHT,
-        (statistic, place) -> {
-          Plot plot =
-              new Plot(canvas, place, statistic + " response time", "", RIGHT, rates, times)
-                  .up(Quantities::exactTime)
-                  .across(Quantities::roundRate, "offered commits/s");
-          for (LoadCurve curve : curves.all) {
-            draw(
-                curve,
-                curves.drawn(curve, statistic),
-                statistic,
-                new SeriesStyle(curves.all.indexOf(curve)),
-                plot);
-          }
-          Optional.ofNullable(curves.objective().limitsNs().get(statistic))
-              .ifPresent(ns -> plot.objective(statistic, ns));
-        });
-    for (String key :
-        List.of(
-            workload(curves.all),
-            "Markers: median of the blocks. Bands: their range.",
-            "Dotted: the highest sustained rate.")) {
-      canvas.text("quiet", 0, canvas.strip(LINE).top() + MARK, key);
-    }
+    return new Picture()
+        .legend(curves.all.stream().map(it -> new Key(curves.style(it), false, key(it))).toList())
+        .plots(2, curves.statistics().stream().map(it -> plot(curves, it)).toList())
+        .note(workload(curves.all))
+        .note("Markers: median of the blocks. Bands: their range.")
+        .note("Dotted: the highest sustained rate.");
   }
 
   private static String workload(List<LoadCurve> curves) {
@@ -153,53 +116,45 @@ final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
   }
 
   /** Names stand apart from the plots, where nothing that points to them looks like a curve. */
-  private static void legend(List<LoadCurve> curves, Canvas canvas) {
-    for (LoadCurve curve : curves) {
-      Frame line = canvas.strip(LINE);
-      double y = line.top() + LINE / 2;
-      new SeriesStyle(curves.indexOf(curve)).mark(canvas, 2 * MARK, y, MARK, false);
-      String fate =
-          curve
-              .highest()
-              .map(it ->
-                  curve.overload().isEmpty()
-                      ? ""
-                      : ", up to " + Quantities.number(it.rate()) + "/s")
-              .orElse(", no rate sustained");
-      String text =
-          curve.name() + fate + "; promises to survive " + curve.point().guarantee().label();
-      canvas.text("label", 5 * MARK, y + MARK, Labels.fitted(text, line.width() - 5 * MARK));
-    }
-    canvas.strip(LINE / 2);
+  private static String key(LoadCurve curve) {
+    String fate =
+        curve
+            .highest()
+            .map(it ->
+                curve.overload().isEmpty() ? "" : ", up to " + Quantities.number(it.rate()) + "/s")
+            .orElse(", no rate sustained");
+    return curve.name() + fate + "; promises to survive " + curve.point().guarantee().label();
   }
 
-  private static void draw(
-      LoadCurve curve, List<Row> steps, String statistic, SeriesStyle style, Plot plot) {
-    List<Plot.Spot> spots = new ArrayList<>();
-    List<Plot.Spread> spreads = new ArrayList<>();
-    for (Row step : steps) {
-      DoubleSummaryStatistics ns =
-          step.nsByBlock(statistic).values().stream().mapToDouble(it -> it).summaryStatistics();
-      String tooltip =
-          "%s%s: %s %s"
-              .formatted(
-                  curve.name(),
-                  step.point().offeredWords(),
-                  statistic,
-                  Quantities.time(step.ns(statistic)));
-      spreads.add(new Plot.Spread((double) step.rate(), ns.getMin(), ns.getMax()));
-      spots.add(
-          new Plot.Spot(
-              (double) step.rate(),
-              step.ns(statistic),
-              step.summary().mark() != Status.OK,
-              tooltip));
+  private static LinePlot plot(Curves curves, String statistic) {
+    Axis rates = new Axis(Spacing.LOGARITHMIC, "offered commits/s", Quantities::roundRate);
+    LinePlot plot =
+        new LinePlot(statistic + " response time", "", rates, Axis.latency("response"), HEIGHT);
+    for (LoadCurve curve : curves.all) {
+      SeriesStyle style = curves.style(curve);
+      List<Row> steps = curves.drawn(curve, statistic);
+      curve.steps().forEach(step -> rates.covering((double) step.rate()));
+      curve
+          .highest()
+          .filter(_ -> curve.overload().isPresent())
+          .ifPresent(it -> plot.rules("line thin dotted " + style.colour(), (double) it.rate()));
+      plot.band(style, steps.stream().map(step -> spread(step, statistic)).toList())
+          .line("", style, "", steps.stream().map(step -> spot(curve, step, statistic)));
     }
-    plot.band(style, spreads);
-    curve
-        .highest()
-        .filter(_ -> curve.overload().isPresent())
-        .ifPresent(it -> plot.end(style, (double) it.rate()));
-    plot.line("", style, "", spots);
+    return plot.objective(statistic, curves.objective().limitsNs().get(statistic));
+  }
+
+  private static Spread spread(Row step, String statistic) {
+    DoubleSummaryStatistics ns =
+        step.nsByBlock(statistic).values().stream().mapToDouble(it -> it).summaryStatistics();
+    return new Spread((double) step.rate(), ns.getMin(), ns.getMax());
+  }
+
+  private static Spot spot(LoadCurve curve, Row step, String statistic) {
+    Double ns = step.ns(statistic);
+    String tooltip =
+        "%s%s: %s %s"
+            .formatted(curve.name(), step.point().offeredWords(), statistic, Quantities.time(ns));
+    return new Spot((double) step.rate(), ns, step.summary().mark() != Status.OK, tooltip);
   }
 }

@@ -9,10 +9,11 @@ import org.ackmark.results.Guarantee;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
 import org.ackmark.results.latency.Timing;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.svg.Plot.Spot;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.LinePlot;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Spacing;
+import org.ackmark.results.report.plot.Spot;
 import org.ackmark.results.report.view.Distribution;
 import org.ackmark.results.report.view.PointResult;
 import org.ackmark.results.report.view.RunView;
@@ -27,9 +28,11 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
   /** The quantiles that the message can cite, as one commit in this many, rarest first. */
   private static final List<Double> SHARES = List.of(1000.0, 100.0, 10.0);
 
-  private static final double HEIGHT = 284;
-  private static final double MIN_NAMES_WIDTH = 104;
-  private static final double MAX_NAMES_WIDTH = 190;
+  /** The ticks of the percentiles, as the number of their nines. */
+  private static final List<Double> NINES =
+      List.of(Math.log10(Distribution.MEDIAN), 1.0, 2.0, 3.0, 4.0, 5.0, 6.0, 7.0, 8.0);
+
+  private static final double HEIGHT = 190;
 
   record Curve(PointResult point, Timing timing, Distribution distribution) {
     String name() {
@@ -44,18 +47,14 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
       return timing == Timing.RESPONSE;
     }
 
-    /** Returns the points of the curve, with a mark at each nine. */
-    List<Spot> spots() {
-      return distribution.steps().stream().map(this::spot).toList();
-    }
-
+    /** Returns a point of the curve, which has a marker at each nine. */
     private Spot spot(Distribution.Step step) {
       double nines = Math.log10(step.oneIn());
       boolean marked = nines > 0.5 && Math.abs(nines - Math.rint(nines)) < 1e-9;
       String tooltip =
           "%s, %s: %s %% within %s"
               .formatted(name(), timing.label(), nine(step.oneIn()), Quantities.time(step.ns()));
-      return new Spot(step.oneIn(), step.ns(), point.unreliable(), marked ? tooltip : null);
+      return new Spot(nines, step.ns(), point.unreliable(), marked ? tooltip : null);
     }
 
     Double ns(double oneIn) {
@@ -179,43 +178,36 @@ final class PercentileChart extends Chart<PercentileChart.Panel> {
   }
 
   @Override
-  public void draw(List<Panel> panels, List<Panel> ofAllRuns, Canvas canvas) {
-    List<Distribution.Step> steps =
-        curves(ofAllRuns).stream().flatMap(curve -> curve.distribution.steps().stream()).toList();
-    double rarest = steps.stream().mapToDouble(Distribution.Step::oneIn).max().orElse(100);
-    LogScale rarity = new LogScale(Distribution.MEDIAN, Math.max(100, rarest));
-    LogScale times = LogScale.around(steps.stream().map(Distribution.Step::ns));
-    List<Double> shares = new ArrayList<>(List.of(Distribution.MEDIAN));
-    for (double oneIn = 10; oneIn < rarity.max() * 1.001; oneIn *= 10) {
-      shares.add(oneIn);
-    }
+  public Picture picture(List<Panel> panels, AllRuns<Panel> all) {
     int across = Math.max(2, Groups.by(panels, Panel::guarantee).size());
-    double names = canvas.broad() && across == 2 ? MAX_NAMES_WIDTH : MIN_NAMES_WIDTH;
     boolean twofold = anyFromIntendedStart(panels);
+    Picture picture = new Picture();
     for (List<Panel> row : Groups.by(panels, Panel::title).values()) {
-      canvas.panels(
-          across,
-          row,
-          _ -> HEIGHT,
-          (panel, place) -> {
-            String below = "survives " + panel.guarantee.label();
-            Plot plot =
-                new Plot(canvas, place, panel.title, below, names, rarity, times)
-                    .up(Quantities::exactTime)
-                    .across(shares, PercentileChart::nine, "% of commits");
-            panel.curves.forEach(curve -> draw(curve, panel, twofold, plot, canvas));
-            plot.names();
-          });
+      picture.plots(across, row.stream().map(panel -> plot(panel, twofold, all)).toList());
     }
+    return picture;
   }
 
-  /** Draws a curve. If both timings are shown, service time is dashed and only one is named. */
-  private static void draw(Curve curve, Panel panel, boolean twofold, Plot plot, Canvas canvas) {
-    boolean named =
-        curve.fromIntendedStart()
-            || panel.curves.stream()
-                .noneMatch(c -> c.name().equals(curve.name()) && c.fromIntendedStart());
-    String dash = twofold && !curve.fromIntendedStart() ? " dashed" : "";
-    plot.line(named ? curve.name() : "", canvas.style(curve.name()), dash, curve.spots());
+  /** If both timings are shown, service time is dashed and only one is named. */
+  private static LinePlot plot(Panel panel, boolean twofold, AllRuns<Panel> all) {
+    Axis rarity =
+        new Axis(Spacing.PADDED, "% of commits", nines -> nine(Math.pow(10, nines)))
+            .ticked(NINES)
+            .covering(2);
+    String subtitle = "survives " + panel.guarantee.label();
+    LinePlot plot = new LinePlot(panel.title, subtitle, rarity, Axis.latency("commit"), HEIGHT);
+    for (Curve curve : panel.curves) {
+      boolean named =
+          curve.fromIntendedStart()
+              || panel.curves.stream()
+                  .noneMatch(c -> c.name().equals(curve.name()) && c.fromIntendedStart());
+      String dash = twofold && !curve.fromIntendedStart() ? "dashed" : "";
+      plot.line(
+          named ? curve.name() : "",
+          all.style(curve.name()),
+          dash,
+          curve.distribution.steps().stream().map(curve::spot));
+    }
+    return plot;
   }
 }

@@ -1,12 +1,12 @@
 package org.ackmark.results.report.chart;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.svg.Plot.Spot;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.LinePlot;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Spot;
 import org.ackmark.results.report.svg.SeriesStyle;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
@@ -16,8 +16,7 @@ import org.ackmark.results.tradeoff.Tradeoff;
 
 /** Plots the rate over time of the rows that had a sustained run. */
 final class SustainedChart extends Chart<Tradeoff> {
-  private static final double HEIGHT = 300;
-  private static final double NAMES = 170;
+  private static final double HEIGHT = 220;
 
   SustainedChart() {
     super(
@@ -54,21 +53,18 @@ final class SustainedChart extends Chart<Tradeoff> {
   }
 
   @Override
-  public void draw(List<Tradeoff> rows, List<Tradeoff> ofAllRuns, Canvas canvas) {
-    List<Interval> all =
-        ofAllRuns.stream().flatMap(row -> row.sustained().intervals().stream()).toList();
-    LinearScale seconds = LinearScale.upTo(all.stream().mapToDouble(it -> it.startNs() / 1e9));
-    LinearScale rates = LinearScale.upTo(all.stream().mapToDouble(Interval::perSecond));
-    Plot plot = new Plot(canvas, canvas.strip(HEIGHT), "puts/s", "", NAMES, seconds, rates);
-    plot.up(Quantities::rate).across(Quantities::plain, "seconds");
+  public Picture picture(List<Tradeoff> rows, AllRuns<Tradeoff> all) {
+    LinePlot plot =
+        new LinePlot("puts/s", "", Axis.seconds("seconds"), Axis.rate("puts/s"), HEIGHT);
     for (Tradeoff row : rows) {
-      List<Spot> spots = new ArrayList<>();
-      for (Interval interval : row.sustained().intervals()) {
-        String tooltip = row.title() + ": " + Quantities.rate(interval.perSecond());
-        spots.add(new Spot(interval.startNs() / 1e9, interval.perSecond(), false, tooltip));
-      }
+      Stream<Spot> spots = row.sustained().intervals().stream().map(it -> spot(row, it));
       plot.line(row.title(), new SeriesStyle(rows.indexOf(row)), "", spots);
     }
-    plot.names();
+    return Picture.of(1, Stream.of(plot));
+  }
+
+  private static Spot spot(Tradeoff row, Interval interval) {
+    String tooltip = row.title() + ": " + Quantities.rate(interval.perSecond());
+    return new Spot(interval.startNs() / 1e9, interval.perSecond(), false, tooltip);
   }
 }

@@ -1,26 +1,23 @@
 package org.ackmark.results.report.chart;
 
 import java.util.ArrayList;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.DoubleFunction;
 import java.util.function.Function;
-import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.Labels;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.svg.Plot.Spot;
-import org.ackmark.results.report.svg.Scale;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.LinePlot;
+import org.ackmark.results.report.plot.LinePlot.Spread;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Spacing;
+import org.ackmark.results.report.plot.Spot;
 import org.ackmark.results.report.svg.SeriesStyle;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.stats.RateInterval;
 import org.ackmark.results.summary.Summary;
-import org.ackmark.results.sweep.Axis;
+import org.ackmark.results.sweep.Axis.Value;
 import org.ackmark.results.sweep.Sweep;
 import org.ackmark.results.sweep.Sweep.Step;
 import org.ackmark.results.text.Columns;
@@ -32,29 +29,20 @@ import org.ackmark.results.tradeoff.Tradeoff;
  */
 final class SweepChart extends Chart<SweepChart.Panel> {
   private static final int MAX_PANELS = 12;
-  private static final double HEIGHT = 290;
-
-  /** Rates that span more than this factor get a logarithmic axis. */
-  private static final double WIDE = 15;
+  private static final double HEIGHT = 196;
 
   private static final int MIN_BLOCKS_FOR_INTERVAL = 3;
 
   record Panel(Sweep sweep, Sweep.Panel content) {
-    List<Axis.Value> values() {
+    List<Value> values() {
       return content.steps().map(Step::value).filter(Objects::nonNull).distinct().sorted().toList();
-    }
-
-    /** Names, and quantities that include 0, are equally far apart. */
-    double x(Axis.Value value) {
-      return values().stream().allMatch(it -> it.isQuantity() && it.order() > 0)
-          ? Math.log(value.order())
-          : values().indexOf(value);
     }
   }
 
   /** A plotted quantity. Both functions return null for a row that lacks it. */
   private record Measure(
       String name,
+      Spacing spacing,
       Function<Tradeoff, Number> value,
       Function<Tradeoff, RateInterval> interval,
       Function<Number, String> words,
@@ -63,6 +51,7 @@ final class SweepChart extends Chart<SweepChart.Panel> {
   private static final Measure RATE =
       new Measure(
           "Throughput",
+          Spacing.FROM_ZERO_OR_LOGARITHMIC,
           Tradeoff::perSecond,
           Tradeoff::interval,
           rate -> Quantities.rate(rate) + "/s",
@@ -71,6 +60,7 @@ final class SweepChart extends Chart<SweepChart.Panel> {
   private static Measure latency(Tail tail) {
     return new Measure(
         tail.words() + " latency",
+        Spacing.LOGARITHMIC,
         tail::ns,
         row -> p99Interval(tail, row),
         Quantities::time,
@@ -132,102 +122,58 @@ final class SweepChart extends Chart<SweepChart.Panel> {
   }
 
   @Override
-  public void draw(List<Panel> panels, List<Panel> ofAllRuns, Canvas canvas) {
-    List<Tradeoff> rows =
-        ofAllRuns.stream()
-            .flatMap(it -> it.content.steps())
-            .filter(Step::hasRate)
-            .map(Step::row)
-            .toList();
-    DoubleSummaryStatistics range =
-        rows.stream().mapToDouble(Tradeoff::perSecond).summaryStatistics();
-    Scale rates =
-        range.getMin() > 0 && range.getMax() > WIDE * range.getMin()
-            ? LogScale.around(extent(rows, RATE))
-            : LinearScale.upTo(extent(rows, RATE));
-    Measure tail = latency(Tail.of(rows));
-    Scale times = LogScale.around(extent(rows, tail));
+  public Picture picture(List<Panel> panels, AllRuns<Panel> all) {
+    List<Sweep.Panel> contents = all.panels().stream().map(Panel::content).toList();
+    Measure tail =
+        latency(
+            Tail.of(
+                contents.stream()
+                    .flatMap(Sweep.Panel::steps)
+                    .filter(Step::hasRate)
+                    .map(Step::row)
+                    .toList()));
     List<String> names =
-        ofAllRuns.stream()
-            .flatMap(it -> it.content.lines().stream())
+        contents.stream()
+            .flatMap(it -> it.lines().stream())
             .map(Sweep.Line::name)
             .distinct()
             .toList();
-    for (Panel panel : panels) {
-      canvas.panels(
-          2,
-          List.of(RATE, tail),
-          _ -> HEIGHT,
-          (measure, place) -> {
-            Plot plot = plot(panel, measure, measure.equals(RATE) ? rates : times, place, canvas);
-            panel
-                .content
-                .lines()
-                .forEach(line ->
-                    draw(panel, line, measure, new SeriesStyle(names.indexOf(line.name())), plot));
-            plot.names();
-          });
+    return Picture.of(
+        2, panels.stream().flatMap(it -> Stream.of(plot(it, RATE, names), plot(it, tail, names))));
+  }
+
+  private static LinePlot plot(Panel panel, Measure measure, List<String> names) {
+    List<Value> values = panel.values();
+    Axis across =
+        Axis.settings(
+            panel.sweep.axisName(),
+            values,
+            Value::label,
+            it -> it.isQuantity() ? it.order() : null);
+    Axis up = new Axis(measure.spacing, measure.name, measure.ticks);
+    LinePlot plot = new LinePlot(measure.name, panel.content.conditions(), across, up, HEIGHT);
+    for (Sweep.Line line : panel.content.lines()) {
+      SeriesStyle style = new SeriesStyle(names.indexOf(line.name()));
+      boolean flat = line.steps().getFirst().value() == null;
+      List<Spot> spots = new ArrayList<>();
+      for (Step step : line.steps()) {
+        Number y = step.hasRate() ? measure.value.apply(step.row()) : null;
+        if (y == null) {
+          continue;
+        }
+        double x = across.tick(flat ? 0 : values.indexOf(step.value()));
+        RateInterval interval = measure.interval.apply(step.row());
+        if (interval != null) {
+          plot.whisker(style, y.doubleValue(), new Spread(x, interval.low(), interval.high()));
+        }
+        String name = line.name() + (flat ? "" : " " + step.value().words());
+        spots.add(new Spot(x, y, !step.hasReliableRate(), name + ": " + measure.words.apply(y)));
+        if (flat) {
+          spots.add(new Spot(across.tick(values.size() - 1), y));
+        }
+      }
+      plot.line(line.name(), style, flat ? "dashed" : "", spots.stream());
     }
-  }
-
-  /** One very wide interval must not flatten all lines, so it may run into the edge. */
-  private static DoubleStream extent(List<Tradeoff> rows, Measure measure) {
-    return rows.stream()
-        .filter(row -> measure.value.apply(row) != null)
-        .flatMapToDouble(row -> {
-          double value = measure.value.apply(row).doubleValue();
-          RateInterval interval = measure.interval.apply(row);
-          return interval == null
-              ? DoubleStream.of(value)
-              : DoubleStream.of(
-                  value, Math.max(interval.low(), value / 2), Math.min(interval.high(), 2 * value));
-        });
-  }
-
-  private static Plot plot(Panel panel, Measure measure, Scale up, Frame place, Canvas canvas) {
-    List<Double> ticks = panel.values().stream().map(panel::x).toList();
-    double margin = 0.06 * (ticks.getLast() - ticks.getFirst());
-    Scale across = new LinearScale(ticks.getFirst() - margin, ticks.getLast() + margin);
-    double names =
-        Plot.roomFor(panel.content.lines().stream().map(Sweep.Line::name), place.width());
-    String title = measure.name + (up instanceof LogScale ? " (log scale)" : "");
-    return new Plot(
-            canvas,
-            place,
-            title,
-            Labels.fitted(panel.content.conditions(), place.width()),
-            names,
-            across,
-            up)
-        .up(measure.ticks)
-        .across(ticks, x -> panel.values().get(ticks.indexOf(x)).label(), panel.sweep.axisName());
-  }
-
-  private static void draw(
-      Panel panel, Sweep.Line line, Measure measure, SeriesStyle style, Plot plot) {
-    List<Spot> spots = new ArrayList<>();
-    boolean flat = line.steps().getFirst().value() == null;
-    for (Step step : line.steps()) {
-      Number value = step.hasRate() ? measure.value.apply(step.row()) : null;
-      if (value == null) {
-        continue;
-      }
-      double x = panel.x(flat ? panel.values().getFirst() : step.value());
-      double y = value.doubleValue();
-      RateInterval interval = measure.interval.apply(step.row());
-      if (interval != null) {
-        plot.whisker(style, x, Math.min(y, interval.low()), Math.max(y, interval.high()));
-      }
-      String tooltip =
-          line.name()
-              + (flat ? "" : " " + step.value().words())
-              + ": "
-              + measure.words.apply(value);
-      spots.add(new Spot(x, y, !step.hasReliableRate(), tooltip));
-      if (flat) {
-        spots.add(new Spot(panel.x(panel.values().getLast()), y, false, null));
-      }
-    }
-    plot.line(line.name(), style, flat ? " dashed" : "", spots);
+    return plot;
   }
 }

@@ -7,12 +7,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Status;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.Plot;
-import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.LinePlot;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Spot;
+import org.ackmark.results.report.plot.Stroke;
+import org.ackmark.results.report.svg.SeriesStyle;
 import org.ackmark.results.report.view.LatencySeries;
 import org.ackmark.results.report.view.LatencySeries.Interval;
 import org.ackmark.results.report.view.RunView;
@@ -26,7 +29,7 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
   /** A relative range below this counts as steady. */
   private static final double STEADY = 0.2;
 
-  private static final double HEIGHT = 206;
+  private static final double HEIGHT = 128;
 
   /** The two levels of a run in which throughput changed from one to the other. */
   private record Plateaus(double firstPerSecond, double secondPerSecond, double changeSeconds) {
@@ -132,49 +135,30 @@ final class ThroughputChart extends Chart<ThroughputChart.Panel> {
   }
 
   @Override
-  public void draw(List<Panel> panels, List<Panel> ofAllRuns, Canvas canvas) {
-    List<LatencySeries> all = ofAllRuns.stream().flatMap(panel -> panel.blocks.stream()).toList();
-    LinearScale time = new LinearScale(0, LatencySeries.end(all));
-    canvas.panels(
-        Math.min(2, panels.size()),
-        panels,
-        _ -> HEIGHT,
-        (panel, place) -> {
-          Plot plot =
-              new Plot(canvas, place, panel.title, "", 8, time, rates(panel, ofAllRuns))
-                  .up(Quantities::roundRate)
-                  .across(Quantities::plain, "seconds");
-          panel.blocks.forEach(block -> draw(block, panel, plot, canvas));
-        });
+  public Picture picture(List<Panel> panels, AllRuns<Panel> all) {
+    return Picture.of(2, panels.stream().map(panel -> plot(panel, all.style(panel.name))));
   }
 
-  /**
-   * Returns a scale from zero to this point's maximum in all runs, so that sides are comparable.
-   */
-  private static LinearScale rates(Panel panel, List<Panel> ofAllRuns) {
-    return LinearScale.upTo(
-        ofAllRuns.stream()
-            .filter(other -> other.title.equals(panel.title))
-            .flatMapToDouble(Panel::rates));
-  }
-
-  private static void draw(LatencySeries block, Panel panel, Plot plot, Canvas canvas) {
-    SvgPath path = new SvgPath();
-    block
-        .intervals()
-        .forEach(each -> path.through(plot.x(each.middle()), plot.y(each.perSecond())));
-    String dashed = block.observation().status() == Status.OK ? "" : " dashed";
-    canvas
-        .path("line thin " + canvas.style(panel.name).colour() + dashed, path)
-        .tooltip(panel.title + ", block " + (block.observation().block() + 1));
-    Plateaus.of(block)
-        .ifPresent(levels -> {
-          double first = plot.y(levels.firstPerSecond);
-          double second = plot.y(levels.secondPerSecond);
-          double change = plot.x(levels.changeSeconds);
-          canvas.line("level", plot.x(0), first, change, first);
-          canvas.line("level", change, second, plot.x(LatencySeries.end(List.of(block))), second);
-          canvas.line("zero", change, plot.frame().top(), change, plot.frame().bottom());
-        });
+  private static LinePlot plot(Panel panel, SeriesStyle style) {
+    LinePlot plot =
+        new LinePlot(panel.title, "", Axis.seconds("seconds"), Axis.rate(panel.title), HEIGHT);
+    for (LatencySeries block : panel.blocks) {
+      plot.path(
+          "line thin "
+              + style.colour()
+              + (block.observation().status() == Status.OK ? "" : " dashed"),
+          Stroke.JOINED,
+          block.intervals().stream().map(it -> new Spot(it.middle(), it.perSecond())),
+          panel.title + ", block " + (block.observation().block() + 1));
+      Plateaus.of(block)
+          .ifPresent(levels ->
+              plot.path(
+                  "level",
+                  Stroke.STEPS,
+                  Stream.of(
+                      new Spot(0, levels.firstPerSecond),
+                      new Spot(levels.changeSeconds, levels.secondPerSecond))));
+    }
+    return plot;
   }
 }

@@ -1,8 +1,6 @@
 package org.ackmark.results.report.chart;
 
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -10,13 +8,14 @@ import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.Timeline;
 import org.ackmark.results.crash.Timeline.Event;
 import org.ackmark.results.crash.Timeline.Kind;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Element;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.Labels;
-import org.ackmark.results.report.svg.LinearScale;
-import org.ackmark.results.report.svg.Scale;
-import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.Lane;
+import org.ackmark.results.report.plot.LanePlot;
+import org.ackmark.results.report.plot.LanePlot.Label;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.plot.Spacing;
+import org.ackmark.results.report.svg.Shape;
+import org.ackmark.results.summary.Groups;
 
 /**
  * Draws a timeline of the I/O events before a crash, with one row per file. Events are evenly
@@ -29,16 +28,14 @@ public final class TimelineDrawing {
           + " syncs and dots are acknowledgements. Orange events were lost in the crash. Events are"
           + " evenly spaced, not to scale.";
 
-  private static final double LANE = 52;
-  private static final double HEAD = 20;
-  private static final double AXIS = 42;
-  private static final double INSET = 30;
+  private static final double LANE = 30;
   private static final double MARK = 5;
-  private static final int TICKS = 6;
+
+  /** The lanes of these kinds follow those of the files. */
+  private static final List<Kind> LAST = List.of(Kind.ACK, Kind.FLUSH);
 
   private final List<Event> events;
   private final List<Long> moments;
-  private final Scale scale;
 
   public TimelineDrawing(Timeline timeline) {
     events =
@@ -52,7 +49,6 @@ public final class TimelineDrawing {
             .distinct()
             .sorted()
             .toList();
-    scale = new LinearScale(0, Math.max(1, moments.size() - 1));
   }
 
   /** Returns the events as rows of a table, in their order. */
@@ -62,88 +58,50 @@ public final class TimelineDrawing {
         .toList();
   }
 
-  public void draw(Canvas canvas) {
-    Map<String, List<Event>> lanes = new LinkedHashMap<>();
-    for (Kind last : List.of(Kind.WRITE, Kind.ACK, Kind.FLUSH)) {
-      List<Event> some =
-          events.stream().filter(e -> last == Kind.WRITE ? isCall(e) : e.kind() == last).toList();
-      some.forEach(e -> lanes.computeIfAbsent(lane(e), _ -> new ArrayList<>()).add(e));
-    }
-    Frame all = canvas.strip(HEAD + lanes.size() * LANE + AXIS).between(HEAD, AXIS);
-    Frame plot = all.within(INSET, INSET);
-    for (int i = 0; i < lanes.size(); i++) {
-      canvas.box("band", 0, all.top() + i * LANE, all.width(), LANE - 4).with("rx", 6);
-    }
-    canvas.axisBelow(
-        plot,
-        scale,
-        ticks(canvas),
-        at -> time(moments.get((int) at)),
-        "time relative to the crash");
-    double top = all.top();
-    for (Map.Entry<String, List<Event>> lane : lanes.entrySet()) {
-      canvas.text("bandname inband", 8, top + 14, Labels.fitted(lane.getKey(), all.width() - 16));
-      drawLane(canvas, new Frame(plot.left(), top, plot.width(), LANE), lane.getValue());
-      top += LANE;
-    }
-    double cut = x(plot, 0);
-    canvas.line("fault", cut, all.top() - 4, cut, all.bottom());
-    canvas.textAround("faultname", cut, all.top() - 8, "crash");
+  public Picture picture() {
+    Map<String, List<Event>> lanes =
+        Groups.by(
+            events.stream().sorted(Comparator.comparingInt(e -> LAST.indexOf(e.kind()))).toList(),
+            TimelineDrawing::lane);
+    Axis axis =
+        new Axis(Spacing.COUNTED, "time relative to the crash", at -> time(moments.get((int) at)));
+    LanePlot<String> plot =
+        new LanePlot<>(
+            List.copyOf(lanes.keySet()), name -> name, _ -> new Label("", "", false), LANE);
+    plot.column("", 1, axis, (name, lane) -> fill(lane, lanes.get(name)))
+        .rule("fault", moments.indexOf(0L), "crash");
+    return Picture.of(1, Stream.of(plot));
   }
 
-  private List<Double> ticks(Canvas canvas) {
-    int step = Math.max(1, Math.ceilDiv(moments.size(), canvas.broad() ? TICKS : TICKS / 2));
-    return Stream.iterate(moments.indexOf(0L), at -> at >= 0, at -> at - step)
-        .map(Integer::doubleValue)
-        .sorted()
-        .toList();
+  /** Where not all labels fit, those of lost events come first, and then the latest. */
+  private void fill(Lane lane, List<Event> own) {
+    own.forEach(event -> mark(lane.shifted(-2 * MARK), event));
+    own.reversed().stream()
+        .sorted(Comparator.comparing(e -> !e.lost()))
+        .forEach(
+            e -> lane.caption(e.lost() ? "value undone" : "value quiet", middle(e), e.label()));
   }
 
-  /** Draws the marks, and the labels that fit: first those of lost events, then the latest. */
-  private void drawLane(Canvas canvas, Frame lane, List<Event> own) {
-    double y = lane.top() + 24;
-    own.forEach(event -> mark(canvas, lane, event, y).tooltip(tooltip(event)));
-    List<Frame> taken = new ArrayList<>();
-    for (Event event :
-        own.reversed().stream().sorted(Comparator.comparing(e -> !e.lost())).toList()) {
-      String text = Labels.fitted(event.label(), canvas.width() / 2);
-      double width = Labels.width(text);
-      double middle = (x(lane, event.startNs()) + x(lane, event.endNs())) / 2;
-      Frame place =
-          new Frame(Math.clamp(middle - width / 2, 0, canvas.width() - width), y, width, 0);
-      if (taken.stream()
-          .allMatch(t -> t.right() + 4 < place.left() || place.right() + 4 < t.left())) {
-        taken.add(place);
-        canvas.textAround(
-            event.lost() ? "value undone" : "value quiet", place.left() + width / 2, y + 19, text);
-      }
-    }
-  }
-
-  private Element mark(Canvas canvas, Frame lane, Event event, double y) {
-    double from = x(lane, event.startNs());
-    double to = x(lane, event.endNs());
+  private void mark(Lane lane, Event event) {
+    int end = moments.indexOf(event.endNs());
     boolean syncs = event.kind() == Kind.SYNC || event.kind() == Kind.FLUSH;
-    String css = "mark " + (event.lost() ? "c1" : syncs ? "c2" : isCall(event) ? "c0" : "c5");
-    return switch (event.kind()) {
-      case ACK -> canvas.circle(css, to, y, MARK);
-      case NAME -> {
-        double r = MARK + 1.5;
-        double x = (from + to) / 2;
-        yield canvas.path(
-            css, SvgPath.from(x - r, y).to(x, y - r).to(x + r, y).to(x, y + r).closed());
-      }
+    String css =
+        "mark " + (event.lost() ? "c1" : syncs ? "c2" : event.kind() == Kind.ACK ? "c5" : "c0");
+    switch (event.kind()) {
+      case ACK -> lane.mark(Shape.CIRCLE, css, end, MARK, tooltip(event));
+      case NAME -> lane.mark(Shape.DIAMOND, css, middle(event), MARK, tooltip(event));
       default ->
-          canvas.box(css, from - 2, y - MARK, to - from + 4, 2 * MARK).with("rx", syncs ? MARK : 0);
-    };
+          lane.bar(
+              syncs ? css + " rounded" : css,
+              moments.indexOf(event.startNs()),
+              end,
+              2 * MARK,
+              tooltip(event));
+    }
   }
 
-  private double x(Frame plot, long ns) {
-    return plot.x(scale, moments.indexOf(ns));
-  }
-
-  private static boolean isCall(Event event) {
-    return event.kind() != Kind.ACK && event.kind() != Kind.FLUSH;
+  private double middle(Event event) {
+    return (moments.indexOf(event.startNs()) + moments.indexOf(event.endNs())) / 2.0;
   }
 
   private static String lane(Event event) {

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.StoredObjective;
-import org.ackmark.results.report.svg.Canvas;
-import org.ackmark.results.report.svg.Frame;
-import org.ackmark.results.report.svg.Lanes;
-import org.ackmark.results.report.svg.Lanes.Lane;
-import org.ackmark.results.report.svg.LogScale;
-import org.ackmark.results.report.svg.SvgPath;
+import org.ackmark.results.report.plot.Axis;
+import org.ackmark.results.report.plot.Lane;
+import org.ackmark.results.report.plot.LanePlot;
+import org.ackmark.results.report.plot.LanePlot.Label;
+import org.ackmark.results.report.plot.Picture;
+import org.ackmark.results.report.svg.Shape;
 import org.ackmark.results.report.view.RunView;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Phrases;
@@ -24,11 +24,8 @@ import org.ackmark.results.tune.TunedSetting.Place;
  * the data that a crash could lose. An outline marks the region that meets the user's requirement.
  */
 final class TuneChart extends Chart<TuneResult> {
-  private static final double INSET = 16;
+  private static final double LANE = 25;
   private static final double RADIUS = 6;
-
-  /** The distance from the middle of a lane to the gap below its band. */
-  private static final double ROOM = 20;
 
   TuneChart() {
     super(
@@ -56,17 +53,15 @@ final class TuneChart extends Chart<TuneResult> {
   }
 
   /** Returns the measured settings, by smallest allowed loss and then fastest first. */
-  private static Lanes<TunedSetting> lanes(TuneResult result) {
+  private static List<TunedSetting> measured(TuneResult result) {
     String statistic = result.plotted().statistic();
-    List<TunedSetting> measured =
-        result.notable().stream()
-            .filter(setting -> setting.time(statistic).isPresent())
-            .sorted(
-                Comparator.comparing(TunedSetting::mayLoseNs, SMALLEST_FIRST)
-                    .thenComparing(TunedSetting::mayLoseBytes, SMALLEST_FIRST)
-                    .thenComparingLong(it -> it.time(statistic).orElseThrow().ns()))
-            .toList();
-    return new Lanes<>(Lanes.bands(measured, s -> "may lose " + s.mayLose().inWords()), false);
+    return result.notable().stream()
+        .filter(setting -> setting.time(statistic).isPresent())
+        .sorted(
+            Comparator.comparing(TunedSetting::mayLoseNs, SMALLEST_FIRST)
+                .thenComparing(TunedSetting::mayLoseBytes, SMALLEST_FIRST)
+                .thenComparingLong(it -> it.time(statistic).orElseThrow().ns()))
+        .toList();
   }
 
   /** Orders bounds, with null as unbounded. */
@@ -93,86 +88,44 @@ final class TuneChart extends Chart<TuneResult> {
   }
 
   @Override
-  public void draw(List<TuneResult> panels, List<TuneResult> ofAllRuns, Canvas canvas) {
-    LogScale times = LogScale.around(ofAllRuns.stream().flatMap(TuneChart::shownNs));
-    for (TuneResult result : panels) {
-      Lanes<TunedSetting> lanes = lanes(result);
-      Frame bands = canvas.strip(lanes.panelHeight()).between(Lanes.HEAD, Lanes.AXIS);
-      Frame frame = bands.within(INSET, INSET);
-      lanes.grounds(canvas, bands);
-      String statistic = result.plotted().statistic();
-      canvas.axisBelow(frame, times, Quantities::exactTime, statistic + " response time");
-      List<Lane<TunedSetting>> rows = lanes.rows(bands);
-      double lowest =
-          rows.stream()
-              .filter(lane -> result.allows(lane.row()))
-              .mapToDouble(lane -> lane.y() + ROOM)
-              .max()
-              .orElse(bands.top());
-      asked(result, lowest, times, frame, canvas);
-      lanes.names(canvas, bands);
-      rows.forEach(lane -> draw(result, lane, frame, times, canvas));
-    }
-  }
-
-  private static Stream<Number> shownNs(TuneResult result) {
+  public Picture picture(List<TuneResult> panels, AllRuns<TuneResult> all) {
+    TuneResult result = panels.getFirst();
     StoredObjective objective = result.plotted();
-    return Stream.concat(
-        Stream.ofNullable(objective.limitNs()),
-        result.notable().stream()
-            .flatMap(setting -> setting.time(objective.statistic()).stream())
-            .flatMap(time -> Stream.of(time.ns(), time.lowNs(), time.highNs())));
+    double limit =
+        objective.limitNs() == null ? Double.POSITIVE_INFINITY : objective.limitNs().doubleValue();
+    Axis times = Axis.latency(objective.statistic() + " response time");
+    LanePlot<TunedSetting> plot =
+        new LanePlot<>(
+            measured(result),
+            it -> "may lose " + it.mayLose().inWords(),
+            it -> label(it, it.equals(result.best())),
+            LANE);
+    plot.column("", 1, times, (setting, lane) -> mark(result, setting, lane))
+        .outline(limit, result::allows, "required: " + result.bounds());
+    return Picture.of(1, Stream.of(plot));
   }
 
-  /** Outlines the region that meets the requirement: left of the limit and within the loss. */
-  private static void asked(
-      TuneResult result, double bottom, LogScale times, Frame frame, Canvas canvas) {
-    if (result.plotted().limitNs() == null) {
-      canvas.line("promise", frame.left(), bottom, frame.right(), bottom);
-      return;
-    }
-    double x = frame.x(times, result.plotted().limitNs());
-    double top = frame.top() - 18;
-    canvas.path("promise", SvgPath.from(x, top).to(x, bottom).to(frame.left() - INSET, bottom));
-    Lanes.beside(canvas, "best", frame, x, x, frame.top() - 12, "required: " + result.bounds());
-  }
-
-  private static void draw(
-      TuneResult result, Lane<TunedSetting> lane, Frame frame, LogScale times, Canvas canvas) {
-    TunedSetting setting = lane.row();
+  private static void mark(TuneResult result, TunedSetting setting, Lane lane) {
     TunedSetting.Time time = setting.time(result.plotted().statistic()).orElseThrow();
     boolean best = setting.equals(result.best());
-    double y = lane.y();
-    double x = frame.x(times, (double) time.ns());
-    boolean verified = best || setting.place() == Place.RUNNER_UP;
-    double radius = best ? RADIUS + 2 : RADIUS;
-    double left = x - radius;
-    double right = x + radius;
     if (time.lowNs() != null) {
-      left = Math.min(left, frame.x(times, time.lowNs()));
-      right = Math.max(right, frame.x(times, time.highNs()));
-      canvas.line("interval", left, y, right, y);
+      lane.interval("interval", time.lowNs().doubleValue(), time.highNs().doubleValue());
     }
-    String cssClass = "mark c0" + (verified ? "" : " hollow") + (best ? " chosen" : "");
-    canvas
-        .circle(cssClass, x, y, radius)
-        .tooltip(
-            "%s: %s %s in %s"
-                .formatted(
-                    setting.setting(),
-                    time.statistic(),
-                    Quantities.time(time.ns()),
-                    Quantities.count(setting.blocks(), "load test")));
-    String label = best ? "best label inband" : "label inband";
-    Lanes.beside(canvas, label, frame, left, right, y, setting.setting() + remark(setting, best));
+    String tests = Quantities.count(setting.blocks(), "load test");
+    lane.mark(
+        Shape.CIRCLE,
+        best ? "mark c0 chosen" : setting.place() == Place.RUNNER_UP ? "mark c0" : "mark c0 hollow",
+        (double) time.ns(),
+        RADIUS,
+        "%s: %s %s in %s"
+            .formatted(setting.setting(), time.statistic(), Quantities.time(time.ns()), tests));
   }
 
-  /** Returns a label for what a mark's position does not show: the fastest need not be the best. */
-  private static String remark(TunedSetting setting, boolean best) {
-    if (best) {
-      return " · " + setting.place().inWords();
-    }
+  /** Adds what a mark's position does not show: the fastest need not be the best. */
+  private static Label label(TunedSetting setting, boolean best) {
     boolean troubled = setting.place() == Place.RUNNER_UP && setting.reason() != null;
-    return troubled ? " · " + setting.reason().replaceFirst(":.*", "") : "";
+    String remark =
+        best ? setting.place().inWords() : troubled ? setting.reason().replaceFirst(":.*", "") : "";
+    return new Label(Phrases.joined(" · ", setting.setting(), remark), "", best);
   }
 }

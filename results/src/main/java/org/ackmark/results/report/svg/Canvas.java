@@ -2,9 +2,6 @@ package org.ackmark.results.report.svg;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
-import java.util.function.DoubleFunction;
-import java.util.function.ToDoubleFunction;
 
 /**
  * The drawing surface of one SVG chart, filled from top to bottom. Later elements are drawn over
@@ -12,24 +9,14 @@ import java.util.function.ToDoubleFunction;
  */
 public final class Canvas {
   private static final double BROAD = 700;
-  private static final double PANEL_GAP = 26;
-  private static final double LINE = 16;
-  private static final double GAP = 6;
 
   private final double width;
-  private final List<String> names;
   private final List<Element> parts = new ArrayList<>();
   private double height;
 
-  /**
-   * Creates an empty canvas.
-   *
-   * @param width the width in pixels at which text has its natural size
-   * @param names the series names; the same list gives the same colours and shapes in every picture
-   */
-  public Canvas(double width, List<String> names) {
+  /** Creates an empty canvas, at whose width in pixels text has its natural size. */
+  public Canvas(double width) {
     this.width = width;
-    this.names = names;
   }
 
   /**
@@ -56,13 +43,8 @@ public final class Canvas {
     return width;
   }
 
-  public boolean broad() {
+  public static boolean isBroad(double width) {
     return width >= BROAD;
-  }
-
-  /** Returns the colour and shape of the series with that name. */
-  public SeriesStyle style(String name) {
-    return new SeriesStyle(Math.max(0, names.indexOf(name)));
   }
 
   /** Allocates the next full-width strip of that height. */
@@ -71,21 +53,7 @@ public final class Canvas {
     return new Frame(0, this.height - height, width, height);
   }
 
-  /** Draws panels, {@code across} of them per row on a broad canvas and one per row otherwise. */
-  public <P> void panels(
-      int across, List<P> panels, ToDoubleFunction<P> heights, BiConsumer<P, Frame> panel) {
-    int columns = broad() ? across : 1;
-    for (int first = 0; first < panels.size(); first += columns) {
-      List<P> row = panels.subList(first, Math.min(first + columns, panels.size()));
-      List<Frame> places =
-          strip(row.stream().mapToDouble(heights).max().orElse(0)).columns(columns, PANEL_GAP);
-      for (int i = 0; i < row.size(); i++) {
-        panel.accept(row.get(i), places.get(i).high(heights.applyAsDouble(row.get(i))));
-      }
-    }
-  }
-
-  public Element add(Element part) {
+  private Element add(Element part) {
     parts.add(part);
     return part;
   }
@@ -114,7 +82,8 @@ public final class Canvas {
   }
 
   public Element text(String cssClass, double x, double y, String text) {
-    return add(Element.of("text", cssClass)).with("x", x).with("y", y).text(text);
+    Element element = Element.of("text", cssClass).with("x", x).with("y", y).text(text);
+    return text.isEmpty() ? element : add(element);
   }
 
   public Element textBefore(String cssClass, double x, double y, String text) {
@@ -128,39 +97,5 @@ public final class Canvas {
   /** Draws the title of a panel, truncated to fit. */
   public void title(Frame panel, String title) {
     text("panel", panel.left(), panel.top() + 14, Labels.fitted(title, panel.width()));
-  }
-
-  /** Draws the x axis: vertical grid lines, the tick labels that fit, and the axis name. */
-  public void axisBelow(Frame frame, Scale scale, DoubleFunction<String> words, String name) {
-    double widest =
-        Math.max(Labels.width(words.apply(scale.min())), Labels.width(words.apply(scale.max())));
-    int maxCount = Math.max(4, (int) (frame.width() / (widest + 2 * LINE)));
-    axisBelow(frame, scale, scale.ticks(maxCount), words, name);
-  }
-
-  public void axisBelow(
-      Frame frame, Scale scale, List<Double> ticks, DoubleFunction<String> words, String name) {
-    double free = Double.NEGATIVE_INFINITY;
-    for (double tick : ticks) {
-      double x = frame.x(scale, tick);
-      String text = words.apply(tick);
-      double half = Labels.width(text) / 2;
-      line("grid", x, frame.top(), x, frame.bottom());
-      if (x - half >= free) {
-        textAround("tick", x, frame.bottom() + LINE, text);
-        free = x + half + GAP;
-      }
-    }
-    line("axis", frame.left(), frame.bottom(), frame.right(), frame.bottom());
-    textBefore("name", frame.right(), frame.bottom() + 2 * LINE + 1, name);
-  }
-
-  /** Draws the y axis: horizontal grid lines with tick labels on the left. */
-  public void axisLeft(Frame frame, Scale scale, DoubleFunction<String> words) {
-    for (double tick : scale.ticks(Math.max(3, (int) (frame.height() / (2 * LINE))))) {
-      double y = frame.y(scale, tick);
-      line("grid", frame.left(), y, frame.right(), y);
-      textBefore("tick", frame.left() - GAP, y + 4, words.apply(tick));
-    }
   }
 }

@@ -50,9 +50,9 @@ public final class Element {
     return with(attribute, SvgPath.text(pixels));
   }
 
-  /** Adds a tooltip, which the pointer and the arrow keys can reach. */
+  /** Adds a tooltip, which the pointer and the arrow keys can reach, unless it is null. */
   public Element tooltip(String text) {
-    return with("data-mark", "").add(of("title").text(text));
+    return text == null ? this : with("data-mark", "").add(of("title").text(text));
   }
 
   public Element text(String text) {

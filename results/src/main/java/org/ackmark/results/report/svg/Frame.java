@@ -33,6 +33,11 @@ public record Frame(double left, double top, double width, double height) {
     return new Frame(left, top + above, width, height - above - below);
   }
 
+  /** Returns this frame, moved up or down to that top. */
+  public Frame at(double top) {
+    return new Frame(left, top, width, height);
+  }
+
   public Frame high(double height) {
     return new Frame(left, top, width, height);
   }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Positions chart labels so that they do not overlap, and truncates text to fit. */
 public final class Labels {
@@ -12,11 +13,18 @@ public final class Labels {
    */
   private static final double CHARACTER = 6.9;
 
+  /** Bold text is this many times as wide. */
+  public static final double BOLD = 1.12;
+
   private Labels() {}
 
   /** Returns a generous estimate of a text's width. */
   public static double width(String text) {
     return text.codePointCount(0, text.length()) * CHARACTER;
+  }
+
+  public static double widest(Stream<String> texts) {
+    return texts.mapToDouble(Labels::width).max().orElse(0);
   }
 
   /** Returns the text, truncated with an ellipsis if it exceeds the width. */

@@ -2,7 +2,6 @@ package org.ackmark.results.report.svg;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.DoubleStream;
 
 /** A linear scale for a chart axis. Its ticks are multiples of 1, 2 or 5 times a power of ten. */
 public record LinearScale(double min, double max) implements Scale {
@@ -18,11 +17,6 @@ public record LinearScale(double min, double max) implements Scale {
   public static LinearScale upTo(double value) {
     double step = step(value <= 0 ? 1 : value, STEPS);
     return new LinearScale(0, step * Math.max(1, Math.ceil(value / step - 1e-9)));
-  }
-
-  /** Returns a scale that reaches the greatest of the values, or 1 if there are none. */
-  public static LinearScale upTo(DoubleStream values) {
-    return upTo(values.max().orElse(1));
   }
 
   @Override

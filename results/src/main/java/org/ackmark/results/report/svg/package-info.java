@@ -1,5 +1,5 @@
 /**
- * Drawing primitives for the HTML report: escaped markup, a canvas, axes, scales and layouts. They
- * are independent of any benchmark data.
+ * Drawing primitives for the HTML report: escaped markup, a canvas, shapes and scales. They are
+ * independent of any benchmark data.
  */
 package org.ackmark.results.report.svg;

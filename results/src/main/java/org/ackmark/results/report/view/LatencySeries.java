@@ -63,15 +63,6 @@ public record LatencySeries(
     return Math.pow(10, (double) timeClass / CLASSES_PER_DECADE);
   }
 
-  /** Returns the end of the last interval of any time series, in seconds. */
-  public static double end(List<LatencySeries> courses) {
-    return courses.stream()
-        .flatMap(course -> course.intervals().stream())
-        .mapToDouble(Interval::endSeconds)
-        .max()
-        .orElse(1);
-  }
-
   /** Formats seconds to a tenth. */
   public static String seconds(double seconds) {
     return Quantities.plain(Math.round(seconds * 10) / 10.0) + " s";
