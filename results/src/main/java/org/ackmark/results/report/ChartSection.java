@@ -19,29 +19,32 @@ final class ChartSection<P> {
   private static final double HALF = 510;
 
   private final Chart<P> chart;
-  private final AllRuns<P> ofAllRuns;
+  private final List<Side<P>> sides = new ArrayList<>();
 
-  /** The picture of each run, by its index. */
-  private final List<Picture> pictures = new ArrayList<>();
+  /** The panels of one run, those of them that are shown, and their picture if they have one. */
+  private record Side<P>(List<P> all, List<P> shown, Optional<Picture> picture) {}
 
   private ChartSection(Chart<P> chart, List<RunView> runs) {
     this.chart = chart;
-    this.ofAllRuns = AllRuns.of(chart, runs);
-    for (RunView run : runs) {
-      List<P> panels = runs.size() == 1 ? ofAllRuns.panels() : chart.shown(chart.panels(run));
-      boolean drawable = !panels.isEmpty() && chart.drawable(panels);
-      pictures.add(drawable ? chart.picture(panels, ofAllRuns) : new Picture());
+    List<List<P>> panels = runs.stream().map(chart::panels).toList();
+    AllRuns<P> ofAllRuns =
+        AllRuns.of(panels.stream().flatMap(it -> chart.shown(it).stream()).toList(), runs);
+    for (List<P> all : panels) {
+      List<P> shown = chart.shown(all);
+      Optional<List<P>> drawn =
+          Optional.of(shown).filter(it -> !it.isEmpty() && chart.drawable(it));
+      sides.add(new Side<>(all, shown, drawn.map(it -> chart.picture(it, ofAllRuns))));
     }
-    Picture.shareAxes(pictures);
+    Picture.shareAxes(sides.stream().flatMap(side -> side.picture.stream()).toList());
   }
 
   /** Returns the section; empty if no run has data for the chart. */
   static <P> Optional<Element> of(Chart<P> chart, List<RunView> runs) {
     ChartSection<P> section = new ChartSection<>(chart, runs);
-    if (section.ofAllRuns.panels().isEmpty()) {
+    if (section.sides.stream().allMatch(side -> side.shown.isEmpty())) {
       return Optional.empty();
     }
-    return Optional.of(runs.size() == 1 ? section.single(runs.getFirst()) : section.pair(runs));
+    return Optional.of(runs.size() == 1 ? section.single() : section.pair(runs));
   }
 
   /**
@@ -49,47 +52,45 @@ final class ChartSection<P> {
    * message.
    */
   static <P> Element untitled(Chart<P> chart, RunView run) {
-    return new ChartSection<>(chart, List.of(run))
-        .filled(Element.of("div").with("id", chart.id), run);
+    return new ChartSection<>(chart, List.of(run)).filled(Element.of("div").with("id", chart.id));
   }
 
-  private Element single(RunView run) {
-    return filled(Html.section(chart.id, chart.heading, chart.message(ofAllRuns.panels())), run);
+  private Element single() {
+    return filled(Html.section(chart.id, chart.heading, chart.message(sides.getFirst().shown)));
   }
 
-  private Element filled(Element section, RunView run) {
-    List<P> all = chart.panels(run);
-    List<P> panels = chart.shown(all);
-    if (chart.drawable(panels)) {
-      String caption = (chart.reading + " " + chart.remark(panels, all)).strip();
-      section.add(figure(panels, 0, BROAD).add(Html.text("figcaption", caption)));
-    }
-    return section.add(numbers(panels));
+  private Element filled(Element section) {
+    Side<P> side = sides.getFirst();
+    String caption = (chart.reading + " " + chart.remark(side.shown, side.all)).strip();
+    return section.add(figure(0, BROAD, Html.text("figcaption", caption))).add(numbers(side.shown));
   }
 
   private Element pair(List<RunView> runs) {
     return Html.section(chart.id, "Side by side", chart.heading)
         .add(Html.text("p", "quiet", chart.reading))
-        .add(Html.beside(runs, true, this::side));
+        .add(Html.beside(runs, true, (_, run) -> side(run)));
   }
 
-  private List<Element> side(RunView run, int number) {
-    List<P> all = chart.panels(run);
-    List<P> panels = chart.shown(all);
-    if (panels.isEmpty()) {
+  private List<Element> side(int run) {
+    Side<P> side = sides.get(run);
+    if (side.shown.isEmpty()) {
       return List.of(Html.text("p", "quiet", "This run has no data for this chart."));
     }
-    Element caption = Html.text("figcaption", "unseen", chart.heading);
-    return List.of(
-        Html.text("p", "message", chart.message(panels)),
-        figure(panels, number, HALF).add(caption),
-        Html.text("p", "quiet", chart.remark(panels, all)),
-        numbers(panels));
+    List<Element> parts = new ArrayList<>();
+    parts.add(Html.text("p", "message", chart.message(side.shown)));
+    parts.addAll(figure(run, HALF, Html.text("figcaption", "unseen", chart.heading)));
+    parts.add(Html.text("p", "quiet", chart.remark(side.shown, side.all)));
+    parts.add(numbers(side.shown));
+    return parts;
   }
 
-  private Element figure(List<P> panels, int run, double broad) {
-    return Html.figure(
-        pictures.get(run), broad, chart.id + run, chart.message(panels), chart.reading);
+  private List<Element> figure(int run, double broad, Element caption) {
+    Side<P> side = sides.get(run);
+    return side.picture.stream()
+        .map(it ->
+            Html.figure(it, broad, chart.id + run, chart.message(side.shown), chart.reading)
+                .add(caption))
+        .toList();
   }
 
   private Element numbers(List<P> panels) {

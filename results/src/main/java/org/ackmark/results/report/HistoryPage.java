@@ -142,7 +142,7 @@ public final class HistoryPage {
 
   private static Element legend() {
     String description = "The lines and dots of the charts below";
-    return Html.figure(HistoryChart.legend(), 2 * CHART_WIDTH, "key", "Legend", description)
+    return Html.figure(HistoryChart.legend(), CHART_WIDTH, "key", "Legend", description)
         .also("history");
   }
 

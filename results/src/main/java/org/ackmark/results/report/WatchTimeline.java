@@ -113,7 +113,7 @@ final class WatchTimeline {
     Axis time =
         new Axis(Spacing.EXACT, "", ns -> ns == 0 ? "0" : Quantities.exactTime(ns))
             .covering((double) result.watchedNs());
-    return new LinePlot(title, "", time, Axis.latency("call"), TIME_HEIGHT);
+    return new LinePlot(title, "slowest calls", time, Axis.latency("call"), TIME_HEIGHT);
   }
 
   private LinePlot plot(FileFamily family) {

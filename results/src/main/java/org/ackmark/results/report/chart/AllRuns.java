@@ -12,9 +12,9 @@ import org.ackmark.results.report.view.RunView;
  * @param names the names of all measured logs
  */
 public record AllRuns<P>(List<P> panels, List<String> names) {
-  public static <P> AllRuns<P> of(Chart<P> chart, List<RunView> runs) {
+  public static <P> AllRuns<P> of(List<P> panels, List<RunView> runs) {
     return new AllRuns<>(
-        runs.stream().flatMap(run -> chart.shown(chart.panels(run)).stream()).toList(),
+        panels,
         runs.stream()
             .flatMap(run -> run.points().stream())
             .map(PointResult::name)

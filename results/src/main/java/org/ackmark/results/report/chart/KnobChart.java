@@ -92,12 +92,11 @@ final class KnobChart extends Chart<KnobChart.Panel> {
     String subtitle = "at " + Quantities.number(curve.ratePerSecond()) + " commits/s";
     LinePlot plot =
         new LinePlot(
-                curve.knob() + " · " + curve.setting(),
-                subtitle,
-                values,
-                Axis.latency("response"),
-                HEIGHT)
-            .objective(statistic, panel.objective.limitNs());
+            curve.knob() + " · " + curve.setting(),
+            subtitle,
+            values,
+            Axis.latency("response"),
+            HEIGHT);
     List<String> names = Stream.of(statistic, "p50").distinct().toList();
     for (String name : names) {
       List<Spot> spots = new ArrayList<>();
@@ -109,9 +108,6 @@ final class KnobChart extends Chart<KnobChart.Panel> {
             "%s %s: %s %s in %s"
                 .formatted(curve.knob(), point.label(), name, Quantities.time(ns), trials);
         spots.add(new Spot(x, ns, !point.held(), tooltip));
-        if (point.chosen() && name.equals(statistic)) {
-          plot.ring(x, (double) ns, "chosen: " + point.label());
-        }
       }
       SeriesStyle style = new SeriesStyle(names.indexOf(name));
       if (curve.numeric()) {
@@ -120,6 +116,10 @@ final class KnobChart extends Chart<KnobChart.Panel> {
         plot.points(name, style, spots); // nothing lies between two variants
       }
     }
-    return plot;
+    for (Point point : panel.points().stream().filter(Point::chosen).toList()) {
+      double x = values.tick(panel.points().indexOf(point));
+      plot.ring(x, (double) panel.ns(point), "chosen: " + point.label());
+    }
+    return plot.objective(statistic, panel.objective.limitNs());
   }
 }

@@ -151,7 +151,8 @@ final class SweepChart extends Chart<SweepChart.Panel> {
             Value::label,
             it -> it.isQuantity() ? it.order() : null);
     Axis up = new Axis(measure.spacing, measure.name, measure.ticks);
-    LinePlot plot = new LinePlot(measure.name, panel.content.conditions(), across, up, HEIGHT);
+    String title = measure.name + (measure.spacing == Spacing.LOGARITHMIC ? " (log scale)" : "");
+    LinePlot plot = new LinePlot(title, panel.content.conditions(), across, up, HEIGHT);
     for (Sweep.Line line : panel.content.lines()) {
       SeriesStyle style = new SeriesStyle(names.indexOf(line.name()));
       boolean flat = line.steps().getFirst().value() == null;

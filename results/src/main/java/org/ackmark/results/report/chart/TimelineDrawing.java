@@ -64,7 +64,8 @@ public final class TimelineDrawing {
             events.stream().sorted(Comparator.comparingInt(e -> LAST.indexOf(e.kind()))).toList(),
             TimelineDrawing::lane);
     Axis axis =
-        new Axis(Spacing.COUNTED, "time relative to the crash", at -> time(moments.get((int) at)));
+        new Axis(Spacing.COUNTED, "time relative to the crash", at -> time(moments.get((int) at)))
+            .covering(moments.size() - 1);
     LanePlot<String> plot =
         new LanePlot<>(
             List.copyOf(lanes.keySet()), name -> name, _ -> new Label("", "", false), LANE);

@@ -32,6 +32,9 @@ public final class LanePlot<R> implements Plot {
   /** The share of the width that labels and notes may take beside the marks. */
   private static final double MAX_WORDS = 0.55;
 
+  /** The share that they may take in a narrow plot, before they move above the marks. */
+  private static final double FEW_WORDS = 0.4;
+
   private final Map<String, List<R>> bands;
   private final List<R> rows;
   private final Function<R, Label> label;
@@ -41,8 +44,12 @@ public final class LanePlot<R> implements Plot {
 
   /** The words on the left and on the right of a lane. Both may be empty. */
   public record Label(String name, String note, boolean bold) {
+    private double stretch() {
+      return bold ? Labels.BOLD : 1;
+    }
+
     private double width(String text) {
-      return text.isEmpty() ? 0 : Labels.width(text) * (bold ? 1.1 : 1) + INSET;
+      return text.isEmpty() ? 0 : Labels.width(text) * stretch() + INSET;
     }
   }
 
@@ -117,7 +124,7 @@ public final class LanePlot<R> implements Plot {
 
   /** Returns the height of the labels above the marks; 0 if they stand beside them. */
   private double above(double width) {
-    boolean fit = widest(Label::name) + widest(Label::note) <= MAX_WORDS * width;
+    boolean fit = widest(Label::name) + widest(Label::note) <= FEW_WORDS * width;
     return fit || Canvas.isBroad(width) ? 0 : Area.LINE + 4;
   }
 
@@ -167,7 +174,7 @@ public final class LanePlot<R> implements Plot {
     }
     double notes = Math.min(widest(Label::note), MAX_WORDS * all.width());
     double names = Math.min(widest(Label::name), MAX_WORDS * all.width() - notes);
-    columns(tier, canvas, above > 0 ? all : all.within(names, notes), middles);
+    columns(tier, canvas, all, above > 0 ? all : all.within(names, notes), middles);
     tops.forEach((band, y) ->
         canvas.text(
             "bandname inband",
@@ -178,17 +185,18 @@ public final class LanePlot<R> implements Plot {
       Label words = label.apply(rows.get(i));
       String cssClass = words.bold ? "best label inband" : "label inband";
       double y = middles.get(i) + (above > 0 ? -thickness / 2 - 3 : 4);
-      double room = above > 0 ? all.width() - words.width(words.note) - 2 * INSET : names;
+      double room = above > 0 ? all.width() - words.width(words.note) - INSET : names;
       canvas.text(
           cssClass,
           all.left() + INSET,
           y,
-          Labels.fitted(words.name, (room - INSET / 2) / (words.bold ? 1.1 : 1)));
+          Labels.fitted(words.name, (room - INSET / 2) / words.stretch()));
       canvas.textBefore(cssClass, all.right() - INSET, y, words.note);
     }
   }
 
-  private void columns(List<Column> tier, Canvas canvas, Frame place, List<Double> middles) {
+  private void columns(
+      List<Column> tier, Canvas canvas, Frame all, Frame place, List<Double> middles) {
     double unit = place.width() / tier.stream().mapToDouble(Column::weight).sum();
     double left = place.left();
     for (Column column : tier) {
@@ -197,8 +205,8 @@ public final class LanePlot<R> implements Plot {
           new Frame(left, place.top(), unit * column.weight, place.height()).within(inset, inset);
       Scale scale = column.axis.scale();
       Area area = new Area(canvas, frame, scale, scale);
-      canvas.title(
-          (tier.size() > 1 ? frame : canvas.strip(0)).at(place.top() - HEAD), column.title);
+      canvas.title((tier.size() > 1 ? frame : all).at(all.top() - HEAD), column.title);
+
       area.axisBelow(column.axis, true);
       guides.forEach(guide -> guide.accept(area, middles));
       for (int i = 0; i < middles.size(); i++) {

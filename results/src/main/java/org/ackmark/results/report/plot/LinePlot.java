@@ -188,7 +188,7 @@ public final class LinePlot implements Plot {
     return add(area -> {
       area.level("frontier", ns);
       String label = "objective: %s of %s".formatted(statistic, Quantities.exactTime(ns));
-      area.canvas().text("quiet", area.frame().left() + 6, area.y(ns) - 6, label);
+      area.canvas().text("quiet inband", area.frame().left() + 6, area.y(ns) - 6, label);
     });
   }
 
@@ -196,7 +196,7 @@ public final class LinePlot implements Plot {
   public LinePlot ring(double x, double y, String label) {
     return add(area -> {
       area.canvas().circle("promise", area.x(x), area.y(y), RING);
-      area.canvas().textAround("best label", area.x(x), area.y(y) + RING + NAME, label);
+      area.canvas().textAround("best label inband", area.x(x), area.y(y) + RING + NAME, label);
     });
   }
 

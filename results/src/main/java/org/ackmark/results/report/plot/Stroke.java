@@ -23,7 +23,13 @@ public enum Stroke {
       double y = area.y(spots.get(i).value());
       switch (this) {
         case JOINED -> path.through(x, y);
-        case PAIRS -> path = i % 2 == 0 ? path.jump(x, y) : path.to(x, y);
+        case PAIRS -> {
+          if (i % 2 == 0) {
+            path.jump(x, y);
+          } else {
+            path.to(x, y);
+          }
+        }
         case DOTS -> path.dot(Math.rint(x), Math.rint(y));
         case STEPS -> {
           if (Math.abs(y - level) > MIN_STEP) {
