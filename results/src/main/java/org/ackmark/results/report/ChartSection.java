@@ -81,7 +81,7 @@ final class ChartSection<P> {
     parts.addAll(figure(run, HALF, Html.text("figcaption", "unseen", chart.heading)));
     parts.add(Html.text("p", "quiet", chart.remark(side.shown, side.all)));
     parts.add(numbers(side.shown));
-    return parts;
+    return List.copyOf(parts);
   }
 
   private List<Element> figure(int run, double broad, Element caption) {

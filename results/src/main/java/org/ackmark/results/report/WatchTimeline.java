@@ -14,7 +14,7 @@ import org.ackmark.results.report.plot.Axis;
 import org.ackmark.results.report.plot.LinePlot;
 import org.ackmark.results.report.plot.LinePlot.Moment;
 import org.ackmark.results.report.plot.Picture;
-import org.ackmark.results.report.plot.Picture.Key;
+import org.ackmark.results.report.plot.Picture.LegendEntry;
 import org.ackmark.results.report.plot.Spacing;
 import org.ackmark.results.report.plot.Spot;
 import org.ackmark.results.report.plot.Stroke;
@@ -88,8 +88,8 @@ final class WatchTimeline {
     return new Picture()
         .legend(
             List.of(
-                new Key(Shape.DOT, SYNCS, "slowest sync"),
-                new Key(Shape.DOT, WRITES, "slowest write")))
+                new LegendEntry(Shape.DOT, SYNCS, "slowest sync"),
+                new LegendEntry(Shape.DOT, WRITES, "slowest write")))
         .plots(1, plots);
   }
 

@@ -17,7 +17,7 @@ import org.ackmark.results.report.plot.Lane;
 import org.ackmark.results.report.plot.LanePlot;
 import org.ackmark.results.report.plot.LanePlot.Label;
 import org.ackmark.results.report.plot.Picture;
-import org.ackmark.results.report.plot.Picture.Key;
+import org.ackmark.results.report.plot.Picture.LegendEntry;
 import org.ackmark.results.report.plot.Spacing;
 import org.ackmark.results.report.svg.SeriesStyle;
 import org.ackmark.results.report.svg.Shape;
@@ -185,13 +185,13 @@ final class ForecastChart extends Chart<ForecastChart.Group> {
 
   @Override
   public Picture picture(List<Group> groups, AllRuns<Group> all) {
-    List<Key> keys = new ArrayList<>();
+    List<LegendEntry> keys = new ArrayList<>();
     for (String quantile : List.of("p50", "p99")) {
-      keys.add(new Key(style(quantile), true, quantile + " predicted"));
-      keys.add(new Key(style(quantile), false, quantile + " measured"));
+      keys.add(new LegendEntry(style(quantile), true, quantile + " predicted"));
+      keys.add(new LegendEntry(style(quantile), false, quantile + " measured"));
     }
-    keys.add(new Key(Shape.SQUARE, "network", "network"));
-    keys.add(new Key(Shape.SQUARE, "sync", "sync"));
+    keys.add(new LegendEntry(Shape.SQUARE, "network", "network"));
+    keys.add(new LegendEntry(Shape.SQUARE, "sync", "sync"));
     Picture picture = new Picture().legend(keys);
     for (Group group : groups) {
       // The shares have their own axis, since lengths on a logarithmic one do not add up.

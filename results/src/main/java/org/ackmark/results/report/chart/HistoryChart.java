@@ -12,7 +12,7 @@ import org.ackmark.results.history.Session;
 import org.ackmark.results.report.plot.Axis;
 import org.ackmark.results.report.plot.LinePlot;
 import org.ackmark.results.report.plot.Picture;
-import org.ackmark.results.report.plot.Picture.Key;
+import org.ackmark.results.report.plot.Picture.LegendEntry;
 import org.ackmark.results.report.plot.Spacing;
 import org.ackmark.results.report.plot.Spot;
 import org.ackmark.results.report.plot.Stroke;
@@ -35,14 +35,14 @@ public record HistoryChart(Series series) {
     return new Picture()
         .legend(
             List.of(
-                new Key(Shape.HORIZONTAL, "reference", "reference"),
-                new Key(Shape.HORIZONTAL, "limit", "limit"),
-                new Key(Shape.DOT, "dots suspect", "suspect"),
-                new Key(Shape.DOT, "dots failed", "failed"),
-                new Key(Shape.DOT, "dots accepted", "accepted"),
-                new Key(Shape.DOT, "dots excluded", "disturbed"),
-                new Key(Shape.VERTICAL, "setup", "machine or profile changed"),
-                new Key(Shape.VERTICAL, "annotated", "annotation")));
+                new LegendEntry(Shape.HORIZONTAL, "reference", "reference"),
+                new LegendEntry(Shape.HORIZONTAL, "limit", "limit"),
+                new LegendEntry(Shape.DOT, "dots suspect", "suspect"),
+                new LegendEntry(Shape.DOT, "dots failed", "failed"),
+                new LegendEntry(Shape.DOT, "dots accepted", "accepted"),
+                new LegendEntry(Shape.DOT, "dots excluded", "disturbed"),
+                new LegendEntry(Shape.VERTICAL, "setup", "machine or profile changed"),
+                new LegendEntry(Shape.VERTICAL, "annotated", "annotation")));
   }
 
   public Picture picture() {

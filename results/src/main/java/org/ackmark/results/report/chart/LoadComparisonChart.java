@@ -13,7 +13,7 @@ import org.ackmark.results.report.plot.Axis;
 import org.ackmark.results.report.plot.LinePlot;
 import org.ackmark.results.report.plot.LinePlot.Spread;
 import org.ackmark.results.report.plot.Picture;
-import org.ackmark.results.report.plot.Picture.Key;
+import org.ackmark.results.report.plot.Picture.LegendEntry;
 import org.ackmark.results.report.plot.Spacing;
 import org.ackmark.results.report.plot.Spot;
 import org.ackmark.results.report.svg.SeriesStyle;
@@ -97,7 +97,10 @@ final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
   public Picture picture(List<Curves> panels, AllRuns<Curves> all) {
     Curves curves = panels.getFirst();
     return new Picture()
-        .legend(curves.all.stream().map(it -> new Key(curves.style(it), false, key(it))).toList())
+        .legend(
+            curves.all.stream()
+                .map(it -> new LegendEntry(curves.style(it), false, key(it)))
+                .toList())
         .plots(2, curves.statistics().stream().map(it -> plot(curves, it)).toList())
         .note(workload(curves.all))
         .note("Markers: median of the blocks. Bands: their range.")

@@ -21,8 +21,8 @@ public final class Picture {
   private final List<Axis> axes = new ArrayList<>();
 
   /** An entry of a legend. */
-  public record Key(Shape shape, String cssClass, String text) {
-    public Key(SeriesStyle style, boolean hollow, String text) {
+  public record LegendEntry(Shape shape, String cssClass, String text) {
+    public LegendEntry(SeriesStyle style, boolean hollow, String text) {
       this(style.shape(), style.marker(hollow), text);
     }
   }
@@ -70,11 +70,11 @@ public final class Picture {
   }
 
   /** Adds a legend, whose entries flow like the words of a paragraph. */
-  public Picture legend(List<Key> keys) {
+  public Picture legend(List<LegendEntry> keys) {
     parts.add(canvas -> {
       double x = canvas.width();
       double y = 0;
-      for (Key key : keys) {
+      for (LegendEntry key : keys) {
         String text = Labels.fitted(key.text, canvas.width() - LINE);
         if (x + LINE + Labels.width(text) > canvas.width()) {
           x = 0;
