@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -166,11 +167,12 @@ class HistoryCommandTest {
   @Test
   void shouldReadAnnotationsAsWindowsSavesThem() throws IOException {
     nights(1, 0);
-    Files.writeString(
-        folder.resolve("annotations.json"),
-        "[{\"date\": \"2026-01-31\", \"text\": \"Lüfter\"}]\r\n",
-        Charset.forName("windows-1252"));
+    Path file = folder.resolve("annotations.json");
+    String text = "[{\"date\": \"2026-01-31\", \"text\": \"Lüfter\"}]\r\n";
+    Files.writeString(file, text, Charset.forName("windows-1252"));
+    assertRefused(Invocation.of("history", folder.toString()), "save it as UTF-8");
 
+    Files.writeString(file, "\uFEFF" + text, StandardCharsets.UTF_16LE);
     Invocation history = Invocation.of("history", folder.toString(), "--json");
     assertTrue(history.out().contains("Lüfter"), history.out() + history.err());
   }
