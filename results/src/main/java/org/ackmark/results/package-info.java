@@ -29,7 +29,6 @@
  * Results of several runs or builds
  *   baseline      sets of reference runs
  *   compare       comparison of two builds, with a verdict
- *   calibration   a machine's noise, and the regression tolerances derived from it
  *   history       runs over time, and their change points
  *   machines      disks, ranked
  * Output

@@ -21,7 +21,6 @@ import org.ackmark.bench.machine.StandardOutput;
 import org.ackmark.bench.packing.PackageCommand;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.quorum.QuorumCommand;
-import org.ackmark.bench.run.CalibrateCommand;
 import org.ackmark.bench.run.DoctorCommand;
 import org.ackmark.bench.run.JmhCommand;
 import org.ackmark.bench.run.RunCommand;
@@ -51,7 +50,6 @@ import picocli.CommandLine.ParseResult;
       CrashCommand.class,
       DoctorCommand.class,
       ProbeCommand.class,
-      CalibrateCommand.class,
       QuorumCommand.class,
       WatchCommand.class,
       DumpCommand.class,

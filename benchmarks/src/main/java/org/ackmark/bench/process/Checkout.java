@@ -79,10 +79,6 @@ public final class Checkout {
     return root().orElse(Path.of("")).resolve("results").resolve("runs");
   }
 
-  public static Path calibrations() {
-    return runs().resolveSibling("calibrations");
-  }
-
   public static String version() {
     try (InputStream in = Checkout.class.getResourceAsStream(VERSION_FILE)) {
       Properties properties = new Properties();

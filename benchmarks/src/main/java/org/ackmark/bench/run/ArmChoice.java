@@ -14,21 +14,19 @@ import org.ackmark.results.Arm;
  *     empty if no other build is compared
  * @param handicaps deliberately slowed copies of the current build, each given as {@code
  *     name:handicap}
- * @param again whether to measure this build twice, to estimate measurement noise
  * @param logs two builds of the user's logs; empty if all arms have the same plugins
  */
-record ArmChoice(
-    Optional<String> against, List<String> handicaps, boolean again, Optional<LogBuilds> logs) {
+record ArmChoice(Optional<String> against, List<String> handicaps, Optional<LogBuilds> logs) {
   /** Measures only this build, once. */
-  static final ArmChoice ONE = new ArmChoice(Optional.empty(), List.of(), false);
+  static final ArmChoice ONE = new ArmChoice(Optional.empty(), List.of());
 
   static final String BASE = "base";
   static final String CANDIDATE = "candidate";
   static final String CONTROL = "base-again";
 
   /** Chooses builds of Ackmark. */
-  ArmChoice(Optional<String> against, List<String> handicaps, boolean again) {
-    this(against, handicaps, again, Optional.empty());
+  ArmChoice(Optional<String> against, List<String> handicaps) {
+    this(against, handicaps, Optional.empty());
   }
 
   /**
@@ -39,7 +37,7 @@ record ArmChoice(
    */
   List<RunArm> arms() {
     List<RunArm> arms = new ArrayList<>();
-    if (against.isEmpty() && logs.isEmpty() && handicaps.isEmpty() && !again) {
+    if (against.isEmpty() && logs.isEmpty() && handicaps.isEmpty()) {
       return arms;
     }
     String other = against.orElse(null);

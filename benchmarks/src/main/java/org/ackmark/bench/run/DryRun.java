@@ -43,7 +43,7 @@ final class DryRun {
   }
 
   /** Returns the total and the notes of the profile. */
-  static String total(RunPlan plan) {
+  private static String total(RunPlan plan) {
     return joined(List.of(plan.summary())) + joined(plan.notes());
   }
 

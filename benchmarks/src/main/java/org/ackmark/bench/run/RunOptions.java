@@ -87,9 +87,7 @@ abstract class RunOptions extends RecordingCommand {
   @Option(
       names = "--margin",
       paramLabel = "PERCENT",
-      description =
-          "With two builds, the largest slowdown to tolerate (default: a calibrated margin, or else"
-              + " 10%%).")
+      description = "With two builds, the largest slowdown to tolerate (default: 10%%).")
   String margin;
 
   @Option(

@@ -118,7 +118,7 @@ record RunPlanner(
             variants,
             options.overrides(name),
             foreignLogs,
-            new ArmChoice(ackmark, options.handicaps, false, builds),
+            new ArmChoice(ackmark, options.handicaps, builds),
             seed);
     var _ = options.parameters.background.directory(plan.profile().hasBackground());
     return plan.withRequest(options.request(name));

@@ -1,8 +1,8 @@
 /**
  * Implements the {@code ackmark run} command, which checks the machine, runs benchmarks and prints
  * a table of results. A run consists of rounds, called blocks, each of which measures every
- * configuration once. The commands {@code calibrate} and {@code doctor} are also here, because they
- * share the code that plans a run.
+ * configuration once. The command {@code doctor} is also here, because it shares the code that
+ * plans a run.
  *
  * <pre>
  *   RunSession (an Experiment) ── RunPlan (profile, schedule, estimate, third-party logs)

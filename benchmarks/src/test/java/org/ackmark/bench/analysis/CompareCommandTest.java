@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.machine.EnvironmentReader;
@@ -253,27 +252,6 @@ class CompareCommandTest {
     assertFault("specify the results directory of a run", "compare", run + "/run.json", single);
   }
 
-  @Test
-  void shouldKeepNoCalibrationThatCannotDetectTwentyPercent() throws Exception {
-    String[] words = {"calibrate", "--to", folder.resolve("kept").toString(), "--from"};
-    Invocation wild = Invocation.of(with(words, control("wild", 0.5)));
-    assertEquals(ExitCode.INCONCLUSIVE.code(), wild.code(), wild::err);
-    assertTrue(wild.err().contains("not saved"), wild::err);
-    assertFalse(Files.exists(folder.resolve("kept")));
-    Invocation quiet = Invocation.of(with(words, control("quiet", 0.02)));
-    assertEquals(ExitCode.OK.code(), quiet.code(), quiet::err);
-    assertTrue(Files.exists(folder.resolve("kept")));
-  }
-
-  private static String[] with(String[] words, Path last) {
-    return Stream.concat(Stream.of(words), Stream.of(last.toString())).toArray(String[]::new);
-  }
-
-  private Path control(String name, double noise) throws IOException {
-    Arm again = new Arm("base-again", Arm.Role.CONTROL, "aaaa", null);
-    return interleaved(name, again, 1, noise);
-  }
-
   private static void assertFault(String said, String... words) {
     Invocation invocation = Invocation.of(words);
     assertEquals(ExitCode.USAGE.code(), invocation.code(), invocation::err);
@@ -288,10 +266,8 @@ class CompareCommandTest {
   }
 
   private Path paired(String name, double factor) throws IOException {
-    return interleaved(name, new Arm("candidate", Arm.Role.CANDIDATE, "bbbb", null), factor, 0.02);
-  }
-
-  private Path interleaved(String name, Arm other, double factor, double noise) throws IOException {
+    Arm other = new Arm("candidate", Arm.Role.CANDIDATE, "bbbb", null);
+    double noise = 0.02;
     Random random = new Random(7);
     RunDirectory directory =
         begun(name, now, List.of(new Arm("base", Arm.Role.BASE, "aaaa", null), other));

@@ -73,13 +73,6 @@ class DryRunTest {
     assertFalse(plan("probe --verify").hasNonNull("maxBytes"));
   }
 
-  @Test
-  void shouldListTheObservationsOfACalibration() throws IOException {
-    Invocation invocation = dry("calibrate smoke --variant sync --blocks 3 --json");
-    assertEquals(6, new JsonMapper().readTree(invocation.out()).get("observations").size());
-    assertFalse(Files.exists(folder.resolve("data")));
-  }
-
   @ParameterizedTest
   @CsvSource({
     "run gate --against nosuchref, nosuchref",
@@ -88,8 +81,7 @@ class DryRunTest {
     "quorum run --ssh db2.invalid --processes 2, mutually exclusive",
     "quorum run --ssh db2.invalid --zones rack, combined with --ssh",
     "crash --fs zfs, unknown file system",
-    "crash --replay nowhere, contains no saved crash state",
-    "calibrate --blocks 1, at least 2"
+    "crash --replay nowhere, contains no saved crash state"
   })
   void shouldRefuseWhatTheRunRefuses(String words, String cause) {
     Invocation invocation = dry(words);
@@ -98,7 +90,7 @@ class DryRunTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"crash --class kill", "probe", "calibrate"})
+  @CsvSource({"crash --class kill", "probe"})
   void shouldRefuseADirectoryWithOtherFiles(String words) throws IOException {
     Files.createFile(Files.createDirectory(folder.resolve("data")).resolve("mine"));
     assertEquals(2, dry(words).code());

@@ -36,6 +36,8 @@ class GuessesTest {
         "crash --cmd ./save.sh                | did you mean '--run'?",
         "-l                                   | did you mean 'ackmark jmh -l'?",
         "bench                                | did you mean 'run'?",
+        "calibrate --dir d                    | did you mean 'gate --margin PERCENT'?",
+        "gate run --calibration saved.json    | did you mean '--margin'?",
         "LogBenchmark.commit                  | did you mean 'jmh LogBenchmark.commit'?",
         "load --duration 9s                   | did you mean '--time'?",
         "load --outstanding 8                 | did you mean '--writers'?",

@@ -32,8 +32,7 @@ class OptionPairsTest {
   private static final Path SAMPLES = Path.of("src/test/resources/option-samples.txt");
   private static final Path REFUSED = SAMPLES.resolveSibling("refused-options.txt");
   private static final List<String> MEASURING =
-      List.of(
-          "run", "quorum run", "load", "tune", "crash", "check", "probe", "systems", "calibrate");
+      List.of("run", "quorum run", "load", "tune", "crash", "check", "probe", "systems");
 
   @TempDir private static Path files;
 

@@ -65,8 +65,6 @@ class SharedOptionsTest {
         "run --variant group -p variants=sync | -p variants=sync has no effect",
         "load --store --quorum 3 --protocol abd | load measures only the protocol log",
         "run --seed 1 -p seed=2 | -p seed=2 has no effect",
-        "calibrate smoke -p blocks=3 | -p blocks=3 has no effect: --blocks 24 replaces it",
-        "calibrate --from nowhere --blocks 3 | --blocks 3 has no effect",
         "crash --replay nowhere --states 3 | --states 3 has no effect",
         "crash --class kill --like . | --like . has no effect"
       })

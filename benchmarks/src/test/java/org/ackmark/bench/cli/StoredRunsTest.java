@@ -75,8 +75,7 @@ class StoredRunsTest {
   @Test
   void shouldNotMissACommandThatReadsRuns() {
     assertEquals(
-        Set.of(
-            "calibrate", "compare", "export", "gate", "history", "machines", "promote", "report"),
+        Set.of("compare", "export", "gate", "history", "machines", "promote", "report"),
         READINGS.stream().map(each -> each.command().name()).collect(Collectors.toSet()));
   }
 
@@ -118,9 +117,7 @@ class StoredRunsTest {
           && codes.computeIfAbsent(reading.input(), _ -> answer.code()) != answer.code()) {
         found.accept("the form changes the exit code: " + answer);
       }
-      if (!ending.measured()
-          && answer.code() == 0
-          && command.matches("gate|compare|calibrate|promote")) {
+      if (!ending.measured() && answer.code() == 0 && command.matches("gate|compare|promote")) {
         found.accept("passes without a measurement");
       }
       if (!ending.name().startsWith("killed")

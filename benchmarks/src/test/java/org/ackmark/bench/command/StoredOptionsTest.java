@@ -56,7 +56,7 @@ class StoredOptionsTest {
   @Test
   void shouldHideNoOptionByOversight() {
     Set<String> hidden = new TreeSet<>();
-    for (String name : List.of("run", "load", "tune", "crash", "calibrate")) {
+    for (String name : List.of("run", "load", "tune", "crash")) {
       ackmark().getSubcommands().get(name).getCommandSpec().options().stream()
           .filter(StoredOptions::isPrivate)
           .filter(option -> !Set.of("--dir", "--ssh").contains(option.longestName()))

@@ -19,7 +19,7 @@ class ArmChoiceTest {
 
   @Test
   void shouldMeasureTheOtherBuildTwiceAndThisOneOnce() {
-    List<RunArm> arms = new ArmChoice(Optional.of("main"), List.of(), false).arms();
+    List<RunArm> arms = new ArmChoice(Optional.of("main"), List.of()).arms();
     assertEquals(
         List.of("base", "candidate", "base-again"), arms.stream().map(RunArm::name).toList());
     assertEquals("main", arms.get(0).against());
@@ -30,8 +30,7 @@ class ArmChoiceTest {
   @Test
   void shouldCompareHandicapsWithThisBuild() {
     ArmChoice choice =
-        new ArmChoice(
-            Optional.empty(), List.of("slow:syncDelay=40us", "heavy:appendCopy=4KiB"), false);
+        new ArmChoice(Optional.empty(), List.of("slow:syncDelay=40us", "heavy:appendCopy=4KiB"));
     List<RunArm> arms = choice.arms();
     assertEquals(
         List.of("base", "base-again", "slow", "heavy"), arms.stream().map(RunArm::name).toList());
@@ -49,7 +48,7 @@ class ArmChoiceTest {
     "slow:appendCopy=1GiB, 1MiB"
   })
   void shouldSayWhatIsWrongWithAHandicap(String text, String said) {
-    ArmChoice choice = new ArmChoice(Optional.empty(), List.of(text), false);
+    ArmChoice choice = new ArmChoice(Optional.empty(), List.of(text));
     UsageException e = assertThrows(UsageException.class, choice::arms);
     assertTrue(e.getMessage().contains(said), e::getMessage);
   }

@@ -69,7 +69,7 @@ class JvmReuseTest {
     Point point = quick.points().getFirst();
     assertTrue(JvmReuse.of(quick, List.of()).includes(point));
     assertFalse(
-        JvmReuse.of(quick, new ArmChoice(Optional.empty(), List.of(), true).arms())
+        JvmReuse.of(quick, new ArmChoice(Optional.empty(), List.of("slow:syncDelay=40us")).arms())
             .includes(point));
     assertFalse(
         JvmReuse.of(ProfileReader.read("quick", List.of("observation.warmUp=3s")), List.of())

@@ -45,7 +45,7 @@ class LogBuildsTest {
         List.of(),
         Change.parse(overrides),
         List.of(),
-        new ArmChoice(Optional.empty(), List.of(), false, Optional.of(builds)),
+        new ArmChoice(Optional.empty(), List.of(), Optional.of(builds)),
         OptionalLong.empty());
   }
 

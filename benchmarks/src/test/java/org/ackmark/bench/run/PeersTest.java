@@ -50,7 +50,7 @@ class PeersTest {
             List.of("group"),
             List.of(),
             List.of(),
-            new ArmChoice(Optional.empty(), List.of(), false),
+            new ArmChoice(Optional.empty(), List.of()),
             OptionalLong.empty());
 
     assertEquals(

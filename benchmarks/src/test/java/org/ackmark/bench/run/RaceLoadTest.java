@@ -29,7 +29,7 @@ class RaceLoadTest {
             List.of(),
             Change.parse(List.of("openLoadPercent=0")),
             List.of(),
-            new ArmChoice(Optional.empty(), List.of(), false),
+            new ArmChoice(Optional.empty(), List.of()),
             OptionalLong.of(1));
     ThirdPartyComparison.Peak peak =
         new ThirdPartyComparison.Peak(200_000, 1024, Set.of("group", "group-growing"));

@@ -41,7 +41,7 @@ class RunCommandTest {
 
   @Test
   void shouldNotSlowDownSmokeGateReplicasOrComparisons() {
-    ArmChoice slowed = new ArmChoice(Optional.empty(), List.of("slow:syncDelay=40us"), false);
+    ArmChoice slowed = new ArmChoice(Optional.empty(), List.of("slow:syncDelay=40us"));
     for (RunPlan plan :
         List.of(
             plan("smoke", ArmChoice.ONE),

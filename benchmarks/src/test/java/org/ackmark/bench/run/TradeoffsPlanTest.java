@@ -75,7 +75,7 @@ class TradeoffsPlanTest {
         List.of(),
         Change.parse(List.of(changes)),
         List.of(),
-        new ArmChoice(Optional.empty(), List.of(), false, Optional.empty()),
+        new ArmChoice(Optional.empty(), List.of(), Optional.empty()),
         OptionalLong.empty());
   }
 

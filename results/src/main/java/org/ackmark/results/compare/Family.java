@@ -55,7 +55,7 @@ final class Family {
     }
     boolean chance = beyond(e);
     Integer more = hidden ? null : chance ? moreAgainstChance(e, family) : more(e);
-    String why = hidden ? e.margin().whyBlind() : chance ? chance(pAdjusted, family) : reaches(e);
+    String why = hidden ? Margin.WHY_BLIND : chance ? chance(pAdjusted, family) : reaches(e);
     return effect(e, true, pAdjusted, verdict, more, why);
   }
 

@@ -10,12 +10,14 @@ import org.ackmark.results.Checks;
  * @param percent the tolerated increase. The inverse decrease is tolerated too, so 10 covers
  *     changes from -9.1 % to +10 %
  * @param source where it comes from, in a few words
- * @param blind whether calibration found so much noise that a 20 % change could go undetected; such
- *     a margin never yields the verdict "same"
  */
-public record Margin(double percent, String source, boolean blind) {
-  /** The margin used if there is no calibration and the user sets none. */
+public record Margin(double percent, String source) {
+  /** The margin used if the user sets none. */
   public static final Margin DEFAULT = new Margin(10, "default");
+
+  static final String WHY_BLIND =
+      "the CSV's six decimals are too few for a verdict: run JMH with -tu ns or -rf json, and give a"
+          + " baseline a new --name";
 
   private static final String ROUNDED = "widened for rounding";
 
@@ -24,10 +26,6 @@ public record Margin(double percent, String source, boolean blind) {
       throw new IllegalArgumentException("percent=" + percent + ", must be above 0 and below 1000");
     }
     Checks.text("source", source);
-  }
-
-  public Margin(double percent, String source) {
-    this(percent, source, false);
   }
 
   /** Returns the margin as a difference of natural logarithms. */
@@ -52,14 +50,11 @@ public record Margin(double percent, String source, boolean blind) {
    */
   Margin forRounding(double errorPercent) {
     double both = percent + errorPercent + percent * errorPercent / 100;
-    return errorPercent < percent / 4 ? this : new Margin(Math.min(999, both), ROUNDED, true);
+    return errorPercent < percent / 4 ? this : new Margin(Math.min(999, both), ROUNDED);
   }
 
-  String whyBlind() {
-    return source.equals(ROUNDED)
-        ? "the CSV's six decimals are too few for a verdict: run JMH with -tu ns or -rf json, and"
-            + " give a baseline a new --name"
-        : "a margin of %s is too wide to detect a 20 %% slowdown: calibrate again, with more blocks or a quieter machine, or set --margin"
-            .formatted(range(percent));
+  /** Returns whether rounding has widened it. Such a margin never yields the verdict "same". */
+  boolean blind() {
+    return source.equals(ROUNDED);
   }
 }

@@ -9,7 +9,7 @@ import org.ackmark.results.files.StoredRun;
 
 /**
  * Supplies the largest change that a regression check tolerates for each benchmark and metric. The
- * value is calibrated for the machine, set by the user, or left at its default.
+ * value is set by the user or left at its default, and may be widened for rounded scores.
  */
 @FunctionalInterface
 public interface Margins {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import org.ackmark.results.Arm;
 import org.ackmark.results.GateQuestion;
-import org.ackmark.results.Observation;
 import org.ackmark.results.Run;
 import org.ackmark.results.files.StoredRun;
 import org.ackmark.results.stats.Holm;
@@ -23,7 +22,8 @@ public final class PairedComparison {
   private final Family family;
   private final boolean sequential;
 
-  private PairedComparison(StoredRun stored, Arm base, Margins margins, GateQuestion question) {
+  private PairedComparison(StoredRun stored, Arm base, Margins margins) {
+    GateQuestion question = GateQuestion.of(stored.run());
     this.run = stored.run();
     this.samples = new BlockSamples(stored, base, margins, question);
     this.family = new Family(Design.PAIRED_BLOCKS, question);
@@ -42,11 +42,6 @@ public final class PairedComparison {
    * @throws IllegalArgumentException if the run has no base, or a candidate is not one of its arms
    */
   public static List<Comparison> of(StoredRun stored, List<Arm> candidates, Margins margins) {
-    return of(stored, candidates, margins, GateQuestion.of(stored.run()));
-  }
-
-  private static List<Comparison> of(
-      StoredRun stored, List<Arm> candidates, Margins margins, GateQuestion question) {
     for (Arm candidate : candidates) {
       if (stored.run().arms() == null || !stored.run().arms().contains(candidate)) {
         throw new IllegalArgumentException(
@@ -58,22 +53,7 @@ public final class PairedComparison {
       throw new IllegalArgumentException(
           "arms=" + stored.run().arms() + ", the run has no base build to compare with");
     }
-    return new PairedComparison(stored, bases.getFirst(), margins, question).compared(candidates);
-  }
-
-  /**
-   * Compares a control with the base as if the number of blocks had been fixed, with new JVMs for
-   * each.
-   */
-  public static Comparison ofNoise(StoredRun stored, Arm control) {
-    GateQuestion asked = GateQuestion.of(stored.run());
-    List<Observation> inNewJvms =
-        stored.observations().stream()
-            .filter(it -> asked.firstInJvm(it.block()) == it.block())
-            .toList();
-    StoredRun part =
-        new StoredRun(stored.path(), stored.run(), stored.environment(), inNewJvms, stored.torn());
-    return of(part, List.of(control), Margins.all(Margin.DEFAULT), GateQuestion.NONE).getFirst();
+    return new PairedComparison(stored, bases.getFirst(), margins).compared(candidates);
   }
 
   private List<Comparison> compared(List<Arm> candidates) {

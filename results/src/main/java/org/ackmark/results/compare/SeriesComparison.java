@@ -188,7 +188,7 @@ public final class SeriesComparison {
   /** Returns why a benchmark that has not failed can't pass; null if it can. */
   private static String doubt(LogEffect e, Standing found) {
     if (e.margin().blind()) {
-      return e.margin().whyBlind();
+      return Margin.WHY_BLIND;
     }
     if (found.noise().degrees() == 0) {
       return "its noise is not known yet: promote this run";
