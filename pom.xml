@@ -65,7 +65,7 @@
     <fray.version>0.9.2</fray.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.3.1</jackson.version>
-    <!-- Only for plugins and third-party logs. -->
+    <!-- Only for the third-party logs of benchmarks/peers. -->
     <jackson2.version>2.23.1</jackson2.version>
     <jmh.version>1.37</jmh.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>

@@ -41,12 +41,6 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- Plugins take missing libraries from Ackmark, and those built for 1.3.0 or earlier may need Jackson 2. -->
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <scope>runtime</scope>
-    </dependency>
     <dependency>
       <groupId>tools.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
@@ -167,7 +161,6 @@
             </manifest>
             <manifestEntries>
               <Ackmark-Commit>${ackmark.commit}</Ackmark-Commit>
-              <Ackmark-Protocol>4</Ackmark-Protocol>
             </manifestEntries>
           </archive>
         </configuration>

@@ -12,13 +12,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [scripts, quick, deep, releases, first-commands]
+        stage: [scripts, quick, deep, parent, first-commands]
     runs-on: ubuntu-24.04
     timeout-minutes: 70
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # released commits are built too
+          fetch-depth: 2 # the parent commit is built too
           persist-credentials: false
       - uses: actions/setup-java@v6
         with:

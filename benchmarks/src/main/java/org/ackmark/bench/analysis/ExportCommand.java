@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.command.AckmarkCommand;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
@@ -65,7 +64,6 @@ final class ExportCommand extends AckmarkCommand {
       required = true,
       paramLabel = "FORMAT",
       description = "Format to write: text, markdown, csv, jmh, benchfmt, bmf, gha or otava.")
-  @Formerly("--to")
   private Format to;
 
   @Option(

@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.bench.command.Formerly;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.input.NearestName;
@@ -74,7 +73,6 @@ final class MachinesCommand extends ResultCommand {
       description =
           "Format to write: text, html, csv, json or markdown (default: from the file extension of"
               + " --out, else text).")
-  @Formerly("--to")
   private String to;
 
   @Option(names = "--out", description = "Write the table to this file (default: standard output).")

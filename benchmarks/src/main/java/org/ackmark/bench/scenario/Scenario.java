@@ -1,6 +1,5 @@
 package org.ackmark.bench.scenario;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,22 +15,21 @@ import org.ackmark.results.Point;
  * @param bursts null if records arrive at one rate; only an open loop has bursts
  * @param background null without background I/O. A load that is measured {@link
  *     BackgroundPlace#ALONE alone} for comparison has it too, so that its window is as long
- * @param numbers further parameters that differ from their defaults, by their keys in a profile.
- *     Released builds refuse this field, so it is sent only if it has entries
+ * @param numbers further parameters that differ from their defaults, by their keys in a profile
  */
 public record Scenario(
     SizeMix sizes,
     Bursts bursts,
     BackgroundIo background,
     BackgroundPlace place,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> numbers) {
+    Map<String, Long> numbers) {
   public static final Scenario PLAIN = new Scenario(null, null, null, BackgroundPlace.ALONE);
 
   public Scenario {
     if (place == null || (background == null && place != BackgroundPlace.ALONE)) {
       throw new IllegalArgumentException("background=" + background + " place=" + place);
     }
-    numbers = numbers == null ? Map.of() : Map.copyOf(numbers);
+    numbers = Map.copyOf(numbers);
   }
 
   public Scenario(SizeMix sizes, Bursts bursts, BackgroundIo background, BackgroundPlace place) {

@@ -83,11 +83,10 @@ class SharedOptionsTest {
   }
 
   @Test
-  void shouldNotSendReleasedBuildsAFieldThatTheyRefuse() throws IOException {
+  void shouldNotLoseAParameterOnItsWayIntoTheJvm() throws IOException {
     JsonMapper json = new JsonMapper();
     Scenario numbered = new Scenario(null, null, null, BackgroundPlace.ALONE, Map.of("new", 1L));
 
-    assertFalse(json.writeValueAsString(Scenario.PLAIN).contains("numbers"));
     for (Scenario each : List.of(Scenario.PLAIN, numbered)) {
       assertEquals(each, json.readValue(json.writeValueAsString(each), Scenario.class));
     }

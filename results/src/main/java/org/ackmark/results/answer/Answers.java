@@ -32,9 +32,6 @@ public record Answers(
   static final Answers NONE = new Answers(List.of(), List.of(), null);
   private static final int INDENT = 4;
 
-  /** Released programs find the suggested command among the notes, after these words. */
-  private static final String COMMAND_NOTE = "For your own load: ";
-
   public Answers {
     all = List.copyOf(all);
     notes = List.copyOf(notes);
@@ -71,9 +68,6 @@ public record Answers(
     all.addAll(ZoneFailure.of(observations, evidence.replicated()));
     all.stream().flatMap(it -> it.doubt().stream()).distinct().forEach(notes::add);
     notes.addAll(ofLogs.notes);
-    if (ofLogs.nextCommand != null) {
-      notes.add(COMMAND_NOTE + ofLogs.nextCommand);
-    }
     return new Answers(all, notes, ofLogs.nextCommand, ofLogs.unusable);
   }
 
@@ -114,11 +108,6 @@ public record Answers(
     return merged;
   }
 
-  /** Returns the notes for an output that shows {@link #nextCommand} by itself. */
-  public List<String> notesWithoutCommand() {
-    return notes.stream().filter(note -> !note.startsWith(COMMAND_NOTE)).toList();
-  }
-
   /** Returns the first choice as a sentence; empty if no row was chosen. */
   public Optional<String> headline() {
     return all.stream().filter(it -> it.price() != null).map(it -> it.headline() + ".").findFirst();
@@ -138,7 +127,7 @@ public record Answers(
       text.strong(lines.getFirst());
       lines.stream().skip(1).forEach(line -> text.beside(" ".repeat(INDENT), line));
     }
-    notesWithoutCommand().forEach(text::paragraph);
+    notes.forEach(text::paragraph);
     if (nextCommand != null) {
       text.paragraph(NEXT);
       List<String> parts = List.of(nextCommand.split(" (?=--record-)", 2));

@@ -24,12 +24,6 @@ public final class MachinesExport {
       Map<String, Object> fields = new LinkedHashMap<>();
       for (DiskColumn column : DiskColumn.recorded()) {
         Object value = column.value(disk);
-        if (column == DiskColumn.VERDICT && Machines.NO_DIFFERENCE.equals(value)) {
-          value = "not told apart"; // released scripts compare with this value
-        }
-        if (column == DiskColumn.LOST && "untested".equals(value)) {
-          value = "not judged"; // likewise
-        }
         if (value != null) {
           fields.put(column.field(), value);
         }

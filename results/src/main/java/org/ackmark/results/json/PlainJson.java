@@ -10,8 +10,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class PlainJson {
   /**
-   * Keeps the defaults of Jackson 2, because older builds read these messages and wrote these
-   * files. For example, a missing number is 0, and fields are not sorted.
+   * Keeps the defaults of Jackson 2, because saved crash states were written with them. For
+   * example, a missing number is 0, and fields are not sorted.
    */
   public static final JsonMapper MAPPER = JsonMapper.builderWithJackson2Defaults().build();
 

@@ -69,7 +69,7 @@ final class AnswerSection {
                 .text(Wrapping.unbroken(answers.merged().get(i).line())));
       }
       opening.add(list);
-      answers.notesWithoutCommand().forEach(note -> opening.add(Html.text("p", "quiet", note)));
+      answers.notes().forEach(note -> opening.add(Html.text("p", "quiet", note)));
       if (answers.nextCommand() != null) {
         opening.add(
             Html.text("p", "quiet", Answers.NEXT + " ")

@@ -50,14 +50,9 @@ public record Sweep(@JsonIgnore Axis axis, List<Panel> panels) {
    * @param row its ratio refers to the line's first step, or for a fault to the time before it
    */
   public record Step(@JsonIgnore Axis.Value value, @JsonUnwrapped Tradeoff row) {
+    @JsonProperty("at")
     public String label() {
       return value == null ? null : value.label();
-    }
-
-    /** Returns the label in its released form, in which a zone's outage is {@code a, b down}. */
-    @JsonProperty("at")
-    public String id() {
-      return value == null ? null : label().replaceFirst(" without (.+)", ", $1 down");
     }
 
     /** Returns whether its rate may be shown. Nobody may compare the speed of a broken log. */

@@ -358,7 +358,7 @@ class FallTest {
   void shouldKeepTheSuggestedCommandAmongTheNotesButPrintItOnce() {
     Answers answers = sections().answers();
 
-    assertTrue(answers.notes().getLast().startsWith("For your own load: ackmark tune "));
+    assertTrue(answers.nextCommand().startsWith("ackmark tune "));
     assertEquals(
         1,
         answers.document(false).lines(TableStyle.plain()).stream()
