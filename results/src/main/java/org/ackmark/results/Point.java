@@ -1,5 +1,6 @@
 package org.ackmark.results;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,6 +162,26 @@ public record Point(
   /** Returns the rate of an offered load; 0 if there is none. */
   public double offeredPerSecond() {
     return params.values().get(RATE) instanceof Number rate ? rate.doubleValue() : 0;
+  }
+
+  /** Returns how the records of an offered load arrive, such as {@code poisson}. */
+  public Optional<String> arrival() {
+    return params.text(ARRIVAL);
+  }
+
+  /** Returns the same point under an offered load; a rate of 0 means that none was tried. */
+  public Point offered(long perSecond, String arrival) {
+    Map<String, Object> all = new HashMap<>(params.values());
+    all.put(ARRIVAL, arrival);
+    if (perSecond != 0) {
+      all.put(RATE, perSecond);
+    }
+    return with(Parameters.of(all));
+  }
+
+  /** Returns what the points of one curve have in common at all rates. */
+  public Point withoutRate() {
+    return with(params.without(List.of(RATE)));
   }
 
   /** Returns the same point without the rate of an offered load, and without how it arrives. */

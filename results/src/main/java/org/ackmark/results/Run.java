@@ -52,8 +52,6 @@ public record Run(
     Git logGit,
     Boolean outOfTime)
     implements RunBuilder.With {
-  private static final String SMOKE = "smoke";
-  private static final String NO_FIGURES = "none";
 
   /** A commit by its full hash; {@code dirty} if the checkout had uncommitted changes. */
   public record Git(String commit, boolean dirty) {
@@ -148,9 +146,7 @@ public record Run(
    * Returns whether the run reports measurements. If not, it only shows that each variant works.
    */
   public boolean claimsFigures() {
-    String unlessSaid =
-        profileName.equals(SMOKE) ? NO_FIGURES : ""; // older smoke runs lack the key
-    return !profile.path("figures").asString(unlessSaid).equals(NO_FIGURES);
+    return !profile.path("figures").asString("").equals("none");
   }
 
   public List<Arm> arms(Arm.Role role) {

@@ -15,12 +15,6 @@ class RunTest {
     assertTrue(run("smoke", profile().put("figures", "claimed")).claimsFigures());
   }
 
-  @Test
-  void shouldRecognizeOlderSmokeRunsWithoutTheFiguresKey() {
-    assertFalse(run("smoke", profile()).claimsFigures());
-    assertTrue(run("quick", profile()).claimsFigures());
-  }
-
   private static ObjectNode profile() {
     return JsonNodeFactory.instance.objectNode();
   }

@@ -208,18 +208,16 @@ record LoadMetrics(
     Map<String, Object> params = new HashMap<>();
     subject.replication().map(Replication::parameters).ifPresent(params::putAll);
     params.putAll(plan.withScenario(plan.scenario().onShards(subject.shards())).parameters());
-    params.put("arrival", plan.arrival().label());
-    if (ratePerSecond != 0) {
-      params.put(RateTrial.RATE, ratePerSecond);
-    }
+
     return new Point(
-        BENCHMARK,
-        subject.name(),
-        subject.guarantee(),
-        plan.bound(),
-        plan.threads(),
-        plan.recordBytes(),
-        Parameters.of(params));
+            BENCHMARK,
+            subject.name(),
+            subject.guarantee(),
+            plan.bound(),
+            plan.threads(),
+            plan.recordBytes(),
+            Parameters.of(params))
+        .offered(ratePerSecond, plan.arrival().label());
   }
 
   private void addResponse(ObservationBuilder builder) {

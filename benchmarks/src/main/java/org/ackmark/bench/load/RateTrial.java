@@ -27,11 +27,10 @@ import org.ackmark.results.verdict.Gap;
  * @param disturbed whether conditions were unusual during the measurement
  */
 public record RateTrial(Observation observation, boolean disturbed) {
-  static final String RATE = "ratePerSecond";
 
   /** Returns the observation's rate; 0 if no rate was tried. */
   static long ratePerSecond(Observation observation) {
-    return observation.point().params().value(RATE).map(Long.class::cast).orElse(0L);
+    return (long) observation.point().offeredPerSecond();
   }
 
   public long ratePerSecond() {
@@ -58,8 +57,8 @@ public record RateTrial(Observation observation, boolean disturbed) {
     if (!ofMax || sent == null || sent.getLast().commits() > 0) {
       return Optional.empty();
     }
-    Object sizes = observation.point().params().value(Breakdown.SIZES).orElseThrow();
-    SizeMix mix = SizeMix.parse(sizes.toString(), SizeMix.OF_RECORDS);
+    String sizes = observation.point().recordSizes().orElseThrow();
+    SizeMix mix = SizeMix.parse(sizes, SizeMix.OF_RECORDS);
     // If five are expected, 99 of 100 loads draw one.
     double seconds = 5 * mix.totalWeight() / mix.sizes().getLast().weight() / ratePerSecond();
     String why =

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class VariantOutcomeTest {
   private static RateTrial trial(long rate, double maxMs, Cause cause, HostUse... hosts) {
-    Parameters params = Parameters.of(Map.of(RateTrial.RATE, rate));
+    Parameters params = Parameters.of(Map.of("ratePerSecond", rate));
     Point point =
         new Point("load", "group", Guarantee.POWER_LOSS, 8, ThreadKind.CALLBACKS, 1024, params);
     return new RateTrial(
@@ -100,7 +100,7 @@ class VariantOutcomeTest {
   @CsvSource({"max<2s, 0, INCONCLUSIVE", "max<2s, 1, MET", "p50<2s, 0, MET"})
   void shouldNotBoundTheMaximumWithoutTheLargestRecord(String slo, long large, Outcome expected) {
     Parameters params =
-        Parameters.of(Map.of(RateTrial.RATE, 200L, Breakdown.SIZES, "200B:99999,16MiB:1"));
+        Parameters.of(Map.of("ratePerSecond", 200L, Breakdown.SIZES, "200B:99999,16MiB:1"));
     Point point =
         new Point("load", "group", Guarantee.POWER_LOSS, 8, ThreadKind.CALLBACKS, 368, params);
     List<Breakdown.OfSize> sizes =

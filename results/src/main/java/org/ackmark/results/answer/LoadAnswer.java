@@ -100,7 +100,7 @@ public record LoadAnswer(
   public List<SizeLatencies> sizes() {
     List<Observation> mixed =
         trials().stream().filter(it -> it.breakdown().sizes() != null).toList();
-    return Groups.by(Row.of(mixed), it -> LoadNames.withoutRate(it.point())).values().stream()
+    return Groups.by(Row.of(mixed), it -> it.point().withoutRate()).values().stream()
         .map(rows -> SizeLatencies.of(telling(rows).blocks()))
         .toList();
   }

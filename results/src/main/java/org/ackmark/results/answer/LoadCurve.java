@@ -31,7 +31,7 @@ public record LoadCurve(String name, List<Row> steps) {
     if (offered.stream().anyMatch(it -> BackgroundPlace.of(it.point()) != BackgroundPlace.ALONE)) {
       return List.of(); // such a run asks another question
     }
-    return Groups.by(Row.of(offered), it -> LoadNames.withoutRate(it.point())).values().stream()
+    return Groups.by(Row.of(offered), it -> it.point().withoutRate()).values().stream()
         .map(steps ->
             new LoadCurve(
                 names.of(steps.getFirst().point()),

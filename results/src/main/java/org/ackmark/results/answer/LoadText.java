@@ -30,7 +30,7 @@ public final class LoadText {
     } else if (LoadRanking.appliesTo(names)) {
       text.add(OpenLoadTable.document(names, answer.trials()));
     } else {
-      Groups.by(answer.trials(), it -> LoadNames.withoutRate(it.point()))
+      Groups.by(answer.trials(), it -> it.point().withoutRate())
           .forEach((log, trials) -> text.add(new LoadTable(trials).document(names.of(log))));
     }
     return text.apart(untried(all)).space();

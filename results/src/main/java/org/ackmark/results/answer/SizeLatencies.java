@@ -48,8 +48,7 @@ public record SizeLatencies(String title, List<Row> rows) {
             first.arm(),
             first
                 .point()
-                .params()
-                .value(BackgroundPlace.IO)
+                .background()
                 .map(io -> io + " (" + place.words() + ")")
                 .orElse(first.breakdown().timeline() == null ? "" : place.words()),
             used.size() == 1 ? "" : "medians of " + used.size() + " blocks"),

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.ackmark.results.BackgroundPlace;
 import org.ackmark.results.Guarantee;
 import org.ackmark.results.Observation;
+import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.crash.Coverage;
 import org.ackmark.results.crash.CoverageText;
@@ -89,8 +90,7 @@ public record GuaranteeCheck(
         .filter(it -> MeasuredLoad.of(it).thirdParty())
         .filter(it -> it.knobs().value(CrashedLog.GROWS).isEmpty())
         .map(Observation::point)
-        .anyMatch(it ->
-            it.benchmark().startsWith("store-") || it.params().value("operation").isPresent());
+        .anyMatch(Point::usesStore);
   }
 
   private String lesserEvidence() {

@@ -46,15 +46,6 @@ public final class JmhSettings {
     return Parameters.of(settings);
   }
 
-  /** Returns stored settings without the arguments that only releases up to 1.4.0 kept. */
-  public static Parameters storable(Parameters settings) {
-    Map<String, Object> values = new HashMap<>(settings.values());
-    if (values.get(ARGUMENTS) instanceof String all && !all.equals(UNKNOWN)) {
-      values.put(ARGUMENTS, String.join(" ", JvmArguments.storable(List.of(all.split(" ", -1)))));
-    }
-    return Parameters.of(values);
-  }
-
   /** Returns a sentence with the first few of the {@link #changes}; empty if there are none. */
   public static Optional<String> note(List<String> changes) {
     String note = "the settings changed: " + Phrases.first(MAX_NAMED, "; ", changes);

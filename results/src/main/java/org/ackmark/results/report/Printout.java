@@ -95,10 +95,10 @@ public record Printout(
       LoadNames names = LoadNames.of(view.run().profile(), view.observations());
       Map<Point, Long> highest = new HashMap<>();
       for (LoadCurve curve : LoadCurve.of(names, view.observations())) {
-        curve.highest().ifPresent(it -> highest.put(LoadNames.withoutRate(it.point()), it.rate()));
+        curve.highest().ifPresent(it -> highest.put(it.point().withoutRate(), it.rate()));
       }
       return LoadRanking.Row.of(view.observations()).stream()
-          .map(it -> of(it, names, highest.get(LoadNames.withoutRate(it.point()))))
+          .map(it -> of(it, names, highest.get(it.point().withoutRate())))
           .toList();
     }
 

@@ -1,9 +1,9 @@
 package org.ackmark.results.summary;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.ackmark.results.HostUse;
+import org.ackmark.results.Links;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
 import org.ackmark.results.Point;
@@ -47,10 +47,9 @@ record NetworkUse(List<Link> links, double roundTripNs, String farHost) {
     double bytes =
         Metric.WIRE_BYTES_PER_COMMIT.of(window).orElse(0)
             * HostBottleneck.known(window.cost().commitsPerSecond());
+    long capacity = Links.of(window.point()).bytesPerSecond();
     List<Link> links =
-        on.isPresent()
-                && window.point().params().values().get(Replication.BANDWIDTH)
-                    instanceof Long capacity
+        on.isPresent() && capacity > 0
             ? List.of(new Link(null, false, bytes / (on.get().replicas() - 1), capacity))
             : List.of();
     return new NetworkUse(links, emulatedRoundTripNs(window.point()), null);
@@ -58,11 +57,11 @@ record NetworkUse(List<Link> links, double roundTripNs, String farHost) {
 
   /** Returns the delay that was configured for a commit's round trip; 0 if it needs none. */
   static double emulatedRoundTripNs(Point point) {
-    Map<String, Object> values = point.params().values();
+    long oneWayNs = Links.of(point).delayNs();
     if (Replication.of(point).filter(it -> it.writeQuorum() > 1).isEmpty()) {
       return 0;
     }
-    return values.get(Replication.DELAY) instanceof Long oneWayNs
+    return oneWayNs > 0
         ? 2.0 * oneWayNs
         : Zoning.of(point).filter(Zoning::emulated).map(Zoning::roundTripNs).orElse(0L);
   }

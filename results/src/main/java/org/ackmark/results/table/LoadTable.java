@@ -6,10 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.Breakdown;
 import org.ackmark.results.Metric;
 import org.ackmark.results.Observation;
-import org.ackmark.results.Parameters;
 import org.ackmark.results.Point;
 import org.ackmark.results.Quantities;
 import org.ackmark.results.Replication;
@@ -77,23 +75,23 @@ public record LoadTable(List<Observation> trials) {
     Point point = trials.getFirst().point();
     boolean oneSize =
         trials.stream().allMatch(it -> it.point().recordBytes() == point.recordBytes());
-    Parameters params = point.params();
+
     Document text =
         new Document()
             .paragraph(
                 "%s of %s%s · %s arrivals · at most %s %s"
                     .formatted(
-                        params.value("operation").isPresent() ? "puts" : "records",
-                        params.value(Breakdown.SIZES).isPresent() ? "on average " : "",
+                        point.usesStore() ? "puts" : "records",
+                        point.recordSizes().isPresent() ? "on average " : "",
                         oneSize ? Quantities.size(point.recordBytes()) : "several sizes",
-                        params.value("arrival").orElse("unknown"),
+                        point.arrival().orElse("unknown"),
                         Quantities.number(point.writers()),
                         point.threadKind() == ThreadKind.CALLBACKS
                             ? "in flight"
                             : point.threadKind().label() + " threads"));
-    params.value("bursts").ifPresent(bursts -> text.paragraph("bursts: " + bursts));
-    params
-        .value(BackgroundPlace.IO)
+    point.params().text("bursts").ifPresent(bursts -> text.paragraph("bursts: " + bursts));
+    point
+        .background()
         .ifPresent(io ->
             text.paragraph("background: " + io + " (" + BackgroundPlace.of(point).words() + ")"));
     return text;

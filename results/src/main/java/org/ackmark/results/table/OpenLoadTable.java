@@ -107,8 +107,7 @@ public final class OpenLoadTable {
                   : ""));
     }
     text.space();
-    Collection<List<Line>> logs =
-        Groups.by(lines, it -> LoadNames.withoutRate(it.row.point())).values();
+    Collection<List<Line>> logs = Groups.by(lines, it -> it.row.point().withoutRate()).values();
     var promises = Groups.by(logs, it -> new LoadTable(blocks(it)).promise(), List::getFirst);
     promises.forEach((promise, own) ->
         text.beside("  ", (promises.size() == 1 ? "each log" : named(own) + ":") + " " + promise));

@@ -63,9 +63,4 @@ public record LoadNames(JsonNode profile, List<Point> points) {
     }
     return values;
   }
-
-  /** Returns what the points of one row have in common at all rates. */
-  public static Point withoutRate(Point point) {
-    return point.with(point.params().without(List.of("ratePerSecond")));
-  }
 }

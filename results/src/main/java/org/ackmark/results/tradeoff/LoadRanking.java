@@ -85,7 +85,7 @@ public record LoadRanking(List<Row> rows, LoadNames names) {
     List<Point> offered = names.points().stream().filter(it -> it.offeredPerSecond() > 0).toList();
     return !names.profile().path("ratesPerSecond").isEmpty()
         && !names.profile().has(BackgroundPlace.IO)
-        && offered.stream().map(LoadNames::withoutRate).distinct().count()
+        && offered.stream().map(Point::withoutRate).distinct().count()
             > (names.profile().has(BLOCKS) ? 0 : 1);
   }
 

@@ -68,11 +68,7 @@ final class RowTests {
   }
 
   private boolean syncsAtAnInterval() {
-    return observation
-        .knobs()
-        .text(CrashedLog.POLICY)
-        .map("INTERVAL"::equals)
-        .orElse(point.variant().matches("(mmap-)?async"));
+    return observation.knobs().text(CrashedLog.POLICY).equals(Optional.of("INTERVAL"));
   }
 
   /** Returns the claim with what the tests say. One that refutes it outweighs all others. */

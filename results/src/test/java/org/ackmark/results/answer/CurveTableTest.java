@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.ackmark.results.Guarantee;
+import org.ackmark.results.Samples;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.tradeoff.LossEvidence;
 import org.ackmark.results.tradeoff.StoreRun;
@@ -30,8 +30,10 @@ class CurveTableTest {
 
   private void addWeakerLogs() {
     run.guarantee = Guarantee.PROCESS_CRASH;
-    run.knobs = Map.of("lagNs", 20_000_000L, "lagBytes", 4L << 20);
-    run.add("async", 900_000, _ -> 0.1).add("mmap", 1_100_000, _ -> 0.1);
+    run.knobs = Samples.knobs("async").values();
+    run.add("async", 900_000, _ -> 0.1);
+    run.knobs = Samples.knobs("mmap").values();
+    run.add("mmap", 1_100_000, _ -> 0.1);
   }
 
   @Test

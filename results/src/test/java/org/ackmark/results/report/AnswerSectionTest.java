@@ -35,7 +35,9 @@ class AnswerSectionTest {
 
   @Test
   void shouldRankNothingIfTheProfileReportsNoMeasurements() {
-    String page = page(run("smoke"));
+    String page =
+        page(
+            run("smoke").withProfile(JsonNodeFactory.instance.objectNode().put("figures", "none")));
     assertTrue(page.contains("Every variant works here, 1 of 1."), page);
     assertFalse(page.contains("41,000"), "a rate is shown");
     assertFalse(page.contains("<table"), "there is a table of results");

@@ -51,11 +51,9 @@ final class HostsChart extends Chart<Summary> {
 
   private static String title(Summary row) {
     String rate =
-        row.point()
-            .params()
-            .value(PointResult.OFFERED_RATE)
-            .map(it -> " at " + it + "/s")
-            .orElse("");
+        row.point().offeredPerSecond() > 0
+            ? " at " + (long) row.point().offeredPerSecond() + "/s"
+            : "";
     return PointResult.named(row.point()) + rate;
   }
 

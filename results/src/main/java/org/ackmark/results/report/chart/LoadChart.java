@@ -59,7 +59,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
     }
 
     String fate() {
-      boolean puts = steps.getFirst().point().params().value("operation").isPresent();
+      boolean puts = steps.getFirst().point().usesStore();
       String unit = puts ? "puts/s into the store" : "commits/s";
       Optional<String> held =
           highestHeld()
@@ -126,15 +126,11 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
   /** Returns a key that is equal for points that differ only in their rate. */
   private static List<Object> key(PointResult measured) {
     Point p = measured.point();
-    return List.of(
-        measured.name(),
-        Words.load(p),
-        p.recordBytes(),
-        p.params().without(List.of(PointResult.OFFERED_RATE)));
+    return List.of(measured.name(), Words.load(p), p.recordBytes(), p.withoutRate().params());
   }
 
   private static String title(String log, PointResult measured, boolean amongOthers) {
-    String arrival = measured.point().params().value("arrival").orElse("").toString();
+    String arrival = measured.point().arrival().orElse("");
     String records = "records of " + Quantities.size(measured.point().recordBytes());
     return amongOthers ? log + " · " + Phrases.joined(", ", arrival, records) : log;
   }

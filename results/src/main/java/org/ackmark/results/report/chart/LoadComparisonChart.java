@@ -113,9 +113,9 @@ final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
         curves.stream().allMatch(it -> it.point().recordBytes() == point.recordBytes());
     return "%s of %s, %s arrivals."
         .formatted(
-            point.params().value("operation").isPresent() ? "Puts" : "Records",
+            point.usesStore() ? "Puts" : "Records",
             oneSize ? Quantities.size(point.recordBytes()) : "several sizes",
-            point.params().value("arrival").orElse("unknown"));
+            point.arrival().orElse("unknown"));
   }
 
   /** Names stand apart from the plots, where nothing that points to them looks like a curve. */

@@ -29,9 +29,6 @@ public record PointResult(
     Map<Timing, Distribution> distributions,
     List<LatencySeries> courses) {
 
-  /** The parameter that holds the offered rate. */
-  public static final String OFFERED_RATE = "ratePerSecond";
-
   public Point point() {
     return summary.point();
   }
@@ -57,8 +54,7 @@ public record PointResult(
     String fault = Fault.of(point).map(f -> ", " + f.words()).orElse("");
     String background =
         point
-            .params()
-            .value(BackgroundPlace.IO)
+            .background()
             .map(io ->
                 BackgroundPlace.of(point) == BackgroundPlace.BESIDE
                     ? " beside " + io
