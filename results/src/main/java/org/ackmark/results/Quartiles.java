@@ -4,6 +4,8 @@ import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.function.Function;
+import org.apache.commons.statistics.descriptive.Median;
+import org.apache.commons.statistics.descriptive.Quantile;
 
 /** The quartiles of a value that was measured several times. */
 public record Quartiles(double lower, double median, double upper) {
@@ -15,7 +17,10 @@ public record Quartiles(double lower, double median, double upper) {
    */
   public static Quartiles of(double... values) {
     double[] sorted = sorted(values);
-    return new Quartiles(quantile(sorted, 0.25), middle(sorted), quantile(sorted, 0.75));
+    return new Quartiles(
+        quantile(sorted, 0.25),
+        Median.withDefaults().evaluate(values.clone()),
+        quantile(sorted, 0.75));
   }
 
   /** Returns the median of a field; null if any item lacks it, as the rest would be biased. */
@@ -35,12 +40,6 @@ public record Quartiles(double lower, double median, double upper) {
     return sorted;
   }
 
-  /** Returns the middle value, or the mean of the two in the middle. */
-  private static double middle(double[] sorted) {
-    int middle = sorted.length / 2;
-    return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
-  }
-
   /** Returns the mean of the middle half of the values. */
   public static double midmean(double... values) {
     int trimmed = (values.length + 1) / 4;
@@ -54,9 +53,8 @@ public record Quartiles(double lower, double median, double upper) {
 
   /** Interpolates between two ranks. */
   public static double quantile(double[] sorted, double share) {
-    double rank = share * (sorted.length - 1);
-    int below = (int) rank;
-    int above = Math.min(below + 1, sorted.length - 1);
-    return sorted[below] + (rank - below) * (sorted[above] - sorted[below]);
+    return Quantile.withDefaults()
+        .with(Quantile.EstimationMethod.HF7)
+        .evaluate(sorted.length, i -> sorted[i], share);
   }
 }
