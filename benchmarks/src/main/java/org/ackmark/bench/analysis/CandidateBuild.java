@@ -7,20 +7,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.session.KnownLosses;
-import org.ackmark.results.Arm;
-import org.ackmark.results.Observation;
-import org.ackmark.results.ci.GateResult;
-import org.ackmark.results.ci.GuaranteeCheck;
-import org.ackmark.results.crash.CrashResult;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.crash.FailingState;
-import org.ackmark.results.crash.LogInRun;
-import org.ackmark.results.crash.ReplicaLosses;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.files.StoredRun;
-import org.ackmark.results.verdict.SyncDoubts;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.crash.CrashResult;
+import org.ackmark.results.judge.crash.CrashRow;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.judge.crash.FailingState;
+import org.ackmark.results.judge.crash.LogInRun;
+import org.ackmark.results.judge.crash.ReplicaLosses;
+import org.ackmark.results.judge.gate.GateResult;
+import org.ackmark.results.judge.gate.GuaranteeCheck;
+import org.ackmark.results.judge.verdict.SyncDoubts;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.Arm;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.store.RunDirectory;
+import org.ackmark.results.store.StoredRun;
 
 /** Collects the evidence on whether the build that a gate checks keeps its guarantees. */
 final class CandidateBuild {

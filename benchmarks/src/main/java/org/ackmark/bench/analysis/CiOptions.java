@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import org.ackmark.bench.command.Terminal;
-import org.ackmark.results.Reason;
-import org.ackmark.results.ci.Annotations;
-import org.ackmark.results.ci.GateResult;
-import org.ackmark.results.ci.JUnitReport;
-import org.ackmark.results.ci.StepSummary;
-import org.ackmark.results.files.DurableFile;
+import org.ackmark.results.judge.gate.GateResult;
+import org.ackmark.results.model.Reason;
+import org.ackmark.results.show.gate.Annotations;
+import org.ackmark.results.show.gate.JUnitReport;
+import org.ackmark.results.show.gate.StepSummary;
+import org.ackmark.results.store.DurableFile;
 import picocli.CommandLine.Option;
 
 /**
@@ -32,7 +32,7 @@ final class CiOptions {
    * Shows the result. A step summary that can't be written causes a note and leaves the verdict as
    * it is.
    *
-   * @throws org.ackmark.results.ResultsException if a requested file can't be written
+   * @throws org.ackmark.results.model.ResultsException if a requested file can't be written
    */
   void show(GateResult result, Map<String, String> environment, Terminal terminal) {
     if ("true".equals(environment.get("GITHUB_ACTIONS"))) {

@@ -5,14 +5,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Terminal;
-import org.ackmark.results.ResultsException;
-import org.ackmark.results.baseline.BaselineGate;
-import org.ackmark.results.compare.Comparison;
-import org.ackmark.results.compare.ComparisonTable;
-import org.ackmark.results.compare.Outcome;
-import org.ackmark.results.files.DurableFile;
-import org.ackmark.results.files.StoredRun;
-import org.ackmark.results.json.JsonText;
+import org.ackmark.results.judge.baseline.BaselineGate;
+import org.ackmark.results.judge.compare.Comparison;
+import org.ackmark.results.judge.compare.Outcome;
+import org.ackmark.results.model.ResultsException;
+import org.ackmark.results.show.gate.ComparisonTable;
+import org.ackmark.results.store.DurableFile;
+import org.ackmark.results.store.StoredRun;
+import org.ackmark.results.store.json.JsonText;
 import picocli.CommandLine.Option;
 
 /**

@@ -9,15 +9,15 @@ import java.util.stream.Stream;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.ResultsException;
-import org.ackmark.results.export.ExportFile;
-import org.ackmark.results.export.Format;
-import org.ackmark.results.files.DurableFile;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.report.Printout;
+import org.ackmark.results.judge.watch.WatchResult;
+import org.ackmark.results.model.ResultsException;
+import org.ackmark.results.show.export.ExportFile;
+import org.ackmark.results.show.export.Format;
+import org.ackmark.results.show.report.Printout;
+import org.ackmark.results.store.DurableFile;
+import org.ackmark.results.store.RunDirectory;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
-import org.ackmark.results.watch.WatchResult;
 
 /**
  * Where exported runs are written.

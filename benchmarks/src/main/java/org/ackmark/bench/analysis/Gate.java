@@ -6,23 +6,23 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.Arm;
-import org.ackmark.results.baseline.BaselineGate;
-import org.ackmark.results.baseline.Baselines;
-import org.ackmark.results.baseline.CpuPool;
-import org.ackmark.results.baseline.HeldGuarantees;
-import org.ackmark.results.baseline.RunFolder;
-import org.ackmark.results.ci.DeclaredGuarantees;
-import org.ackmark.results.ci.GateResult;
-import org.ackmark.results.compare.Comparison;
-import org.ackmark.results.compare.JmhRounds;
-import org.ackmark.results.compare.Margins;
-import org.ackmark.results.compare.PairedComparison;
-import org.ackmark.results.compare.Side;
-import org.ackmark.results.compare.UnpairedComparison;
-import org.ackmark.results.crash.CrashResult;
-import org.ackmark.results.files.StoredRun;
-import org.ackmark.results.history.PairedNights;
+import org.ackmark.results.judge.baseline.BaselineGate;
+import org.ackmark.results.judge.baseline.Baselines;
+import org.ackmark.results.judge.baseline.CpuPool;
+import org.ackmark.results.judge.baseline.HeldGuarantees;
+import org.ackmark.results.judge.baseline.RunFolder;
+import org.ackmark.results.judge.compare.Comparison;
+import org.ackmark.results.judge.compare.JmhRounds;
+import org.ackmark.results.judge.compare.Margins;
+import org.ackmark.results.judge.compare.PairedComparison;
+import org.ackmark.results.judge.compare.Side;
+import org.ackmark.results.judge.compare.UnpairedComparison;
+import org.ackmark.results.judge.crash.CrashResult;
+import org.ackmark.results.judge.gate.DeclaredGuarantees;
+import org.ackmark.results.judge.gate.GateResult;
+import org.ackmark.results.judge.history.PairedNights;
+import org.ackmark.results.model.Arm;
+import org.ackmark.results.store.StoredRun;
 
 /**
  * Judges the speed and the guarantees of a run, for {@code gate} and the CI job, and compares
@@ -80,7 +80,7 @@ public record Gate(
    * Judges a run, with the crash tests of its code.
    *
    * @throws UsageException if there is nothing to compare it with, or a test is of other code
-   * @throws org.ackmark.results.ResultsException if a file can't be read
+   * @throws org.ackmark.results.model.ResultsException if a file can't be read
    */
   public Judgement judge(Path run, List<CrashResult> crashes) {
     if (JmhRounds.areIn(run) && baselines == null) {

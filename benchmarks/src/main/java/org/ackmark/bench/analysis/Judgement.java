@@ -6,16 +6,16 @@ import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Checkout;
-import org.ackmark.results.ResultsException;
-import org.ackmark.results.baseline.Baselines;
-import org.ackmark.results.baseline.CpuPool;
-import org.ackmark.results.ci.GateResult;
-import org.ackmark.results.files.DurableFile;
-import org.ackmark.results.history.Annotation;
-import org.ackmark.results.history.History;
-import org.ackmark.results.history.PairedNights;
-import org.ackmark.results.report.HistoryPage;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.baseline.Baselines;
+import org.ackmark.results.judge.baseline.CpuPool;
+import org.ackmark.results.judge.gate.GateResult;
+import org.ackmark.results.judge.history.Annotation;
+import org.ackmark.results.judge.history.History;
+import org.ackmark.results.judge.history.PairedNights;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.ResultsException;
+import org.ackmark.results.show.report.HistoryPage;
+import org.ackmark.results.store.DurableFile;
 
 /**
  * What a {@link Gate} has found, with the series from which its verdict comes.

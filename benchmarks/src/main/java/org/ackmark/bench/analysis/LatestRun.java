@@ -7,11 +7,11 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.ResultsException;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.judge.watch.WatchResult;
+import org.ackmark.results.model.ResultsException;
+import org.ackmark.results.store.RunDirectory;
+import org.ackmark.results.store.StoredRun;
 import org.ackmark.results.text.Wrapping;
-import org.ackmark.results.watch.WatchResult;
 
 /** Finds the run that a command means if it names none. */
 final class LatestRun {

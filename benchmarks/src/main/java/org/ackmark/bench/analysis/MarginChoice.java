@@ -3,10 +3,10 @@ package org.ackmark.bench.analysis;
 import java.math.BigDecimal;
 import java.util.List;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.GateQuestion;
-import org.ackmark.results.compare.Margin;
-import org.ackmark.results.compare.Margins;
-import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.judge.compare.Margin;
+import org.ackmark.results.judge.compare.Margins;
+import org.ackmark.results.model.GateQuestion;
+import org.ackmark.results.store.StoredRun;
 import org.ackmark.results.text.Numeral;
 import org.ackmark.results.text.Shell;
 

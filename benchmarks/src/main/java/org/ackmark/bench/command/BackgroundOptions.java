@@ -7,7 +7,7 @@ import org.ackmark.bench.input.Switch;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.scenario.BackgroundIo;
-import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.model.BackgroundPlace;
 import picocli.CommandLine.Option;
 
 /** The options that add background I/O, such as a checkpoint, to a measurement. */

@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.crash.CrashResult;
-import org.ackmark.results.crash.FailingState;
-import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.judge.crash.CrashResult;
+import org.ackmark.results.judge.crash.FailingState;
+import org.ackmark.results.store.RunDirectory;
 import org.ackmark.results.text.Shell;
 import picocli.CommandLine.Option;
 
@@ -25,7 +25,7 @@ public final class CrashesOption {
    * Reads the results; empty if the option is not given.
    *
    * @throws UsageException if a directory holds none
-   * @throws org.ackmark.results.ResultsException if a file can't be read
+   * @throws org.ackmark.results.model.ResultsException if a file can't be read
    */
   public List<CrashResult> results() {
     List<CrashResult> results = new ArrayList<>();

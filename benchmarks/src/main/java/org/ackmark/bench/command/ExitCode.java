@@ -4,10 +4,10 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.DirectoryException;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.ResultsException;
-import org.ackmark.results.RunStatus;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.ResultsException;
+import org.ackmark.results.model.RunStatus;
 
 public enum ExitCode {
   OK(0),

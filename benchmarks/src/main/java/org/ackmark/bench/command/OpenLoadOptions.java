@@ -16,8 +16,8 @@ import org.ackmark.bench.profile.KnobValues;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.subject.Sharding;
-import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.BackgroundPlace;
+import org.ackmark.results.model.ThreadKind;
 import picocli.CommandLine.Option;
 
 /**

@@ -26,7 +26,7 @@ import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.results.Reason;
+import org.ackmark.results.model.Reason;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.spi.LogProvider;
 

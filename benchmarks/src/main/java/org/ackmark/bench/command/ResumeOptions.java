@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.session.PrivateOptions;
-import org.ackmark.results.Run;
+import org.ackmark.results.model.Run;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;

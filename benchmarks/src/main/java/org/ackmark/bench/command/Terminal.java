@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import org.ackmark.bench.process.TerminalWidth;
 import org.ackmark.bench.session.RunConsole;
-import org.ackmark.results.ResultsException;
-import org.ackmark.results.text.Phrases;
+import org.ackmark.results.model.Phrases;
+import org.ackmark.results.model.ResultsException;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.results.text.Wrapping;
 

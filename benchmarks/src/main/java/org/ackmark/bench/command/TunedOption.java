@@ -13,7 +13,7 @@ import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.KnobTexts;
 import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.results.ResultsException;
+import org.ackmark.results.model.ResultsException;
 import org.ackmark.wal.WalOptions;
 import picocli.CommandLine.Option;
 

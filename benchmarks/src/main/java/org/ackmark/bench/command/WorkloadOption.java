@@ -20,7 +20,7 @@ import org.ackmark.bench.profile.WorkloadScenario;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Bursts;
 import org.ackmark.bench.scenario.SizeMix;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.results.text.TableStyle;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

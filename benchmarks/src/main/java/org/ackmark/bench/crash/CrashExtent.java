@@ -5,8 +5,8 @@ import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.Label;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashOutcome;
 
 /**
  * The preset lengths of an {@code ackmark crash} run. Each preset determines how many crashes are

@@ -10,11 +10,11 @@ import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.results.RunStatus;
-import org.ackmark.results.crash.CrashAnswer;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashOutcome;
-import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.judge.crash.CrashAnswer;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashOutcome;
+import org.ackmark.results.judge.crash.CrashResult;
+import org.ackmark.results.model.RunStatus;
 
 /**
  * The options of an {@code ackmark crash} run. Immutable.

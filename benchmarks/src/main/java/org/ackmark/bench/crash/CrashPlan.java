@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.results.text.TableStyle;
 
 /**

@@ -17,16 +17,16 @@ import org.ackmark.bench.session.ExperimentEnd;
 import org.ackmark.bench.session.RecordedSession;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.RunConsole;
-import org.ackmark.results.Arm;
-import org.ackmark.results.Run;
-import org.ackmark.results.RunStatus;
-import org.ackmark.results.crash.CrashArchive;
-import org.ackmark.results.crash.CrashOutcome;
-import org.ackmark.results.crash.CrashResult;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.files.ObservationLog;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.judge.crash.CrashArchive;
+import org.ackmark.results.judge.crash.CrashOutcome;
+import org.ackmark.results.judge.crash.CrashResult;
+import org.ackmark.results.judge.crash.CrashRow;
+import org.ackmark.results.model.Arm;
+import org.ackmark.results.model.Run;
+import org.ackmark.results.model.RunStatus;
+import org.ackmark.results.store.ObservationLog;
+import org.ackmark.results.store.RunDirectory;
+import org.ackmark.results.store.StoredRun;
 
 /**
  * Runs the selected crash tests in sequence and stores their results. Not thread-safe; single use.

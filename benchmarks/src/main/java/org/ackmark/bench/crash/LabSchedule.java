@@ -12,10 +12,10 @@ import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashRow;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.judge.verdict.Verdict;
 
 /**
  * Runs the labs of {@code ackmark crash}. A fixed time is spent in two rounds: the first gives

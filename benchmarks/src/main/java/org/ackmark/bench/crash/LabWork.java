@@ -8,9 +8,9 @@ import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.NoFileSystemException;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TooSlowException;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashRow;
+import org.ackmark.results.judge.verdict.Gap;
 
 /**
  * One step of an {@code ackmark crash} run: one crash-testing technique ({@link Lab}) and the logs

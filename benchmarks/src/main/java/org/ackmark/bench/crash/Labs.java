@@ -17,7 +17,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
-import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashClass;
 
 /**
  * Selects the crash tests to run, based on the command-line options and on what this machine

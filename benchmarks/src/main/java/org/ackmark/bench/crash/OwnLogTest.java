@@ -18,7 +18,7 @@ import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.LabRequirements;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.Recording;
-import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashClass;
 
 /**
  * Crash-tests third-party logs within the run of another command, as {@code ackmark crash} would.

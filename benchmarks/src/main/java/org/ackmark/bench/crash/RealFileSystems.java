@@ -16,7 +16,7 @@ import org.ackmark.bench.machine.device.FileSystemLike;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.LabRequirements;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
-import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashClass;
 
 /**
  * Creates the power loss tests and disk fault tests for the requested file systems. By default,

@@ -17,8 +17,8 @@ import org.ackmark.bench.crash.power.Reproducer;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.device.LabRequirements;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
-import org.ackmark.results.Terms;
-import org.ackmark.results.crash.FailureText;
+import org.ackmark.results.model.Terms;
+import org.ackmark.results.show.crash.FailureText;
 import picocli.CommandLine.Option;
 
 /**

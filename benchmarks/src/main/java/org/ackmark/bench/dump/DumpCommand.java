@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.ResultCommand;
-import org.ackmark.results.json.JsonText;
+import org.ackmark.results.store.json.JsonText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -1,13 +1,13 @@
 package org.ackmark.bench.floor;
 
 import java.util.List;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.judge.verdict.Evidence;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Quartiles;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.TableStyle;
-import org.ackmark.results.verdict.Evidence;
-import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.verdict.Verdict;
 
 /**
  * The result of comparing the write throughput measured by Ackmark's disk probe and by fio.

@@ -2,8 +2,8 @@ package org.ackmark.bench.floor;
 
 import java.util.List;
 import org.ackmark.bench.replicas.NicProbe;
-import org.ackmark.results.ProbePoint;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.ProbePoint;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.TableStyle;

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.ackmark.bench.floor.Pairing.CommitParts;
 import org.ackmark.bench.floor.Pairing.Pair;
-import org.ackmark.results.json.JsonText;
+import org.ackmark.results.store.json.JsonText;
 
 /** Formats the result of {@code ackmark probe --variant} as JSON. */
 final class PairedJson {

@@ -2,8 +2,8 @@ package org.ackmark.bench.floor;
 
 import org.ackmark.bench.measure.ClosedLoop;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Guarantee;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.Guarantee;
+import org.ackmark.results.model.ThreadKind;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.FileMethod;

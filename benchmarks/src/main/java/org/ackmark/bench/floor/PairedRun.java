@@ -9,8 +9,8 @@ import org.ackmark.bench.measure.Load;
 import org.ackmark.bench.measure.Sample;
 import org.ackmark.bench.measure.Trial;
 import org.ackmark.bench.measure.WarmUp;
-import org.ackmark.results.Metric;
-import org.ackmark.results.latency.Timing;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.store.latency.Timing;
 
 /**
  * Alternates, within one process, between measuring a write-ahead log and measuring a baseline of

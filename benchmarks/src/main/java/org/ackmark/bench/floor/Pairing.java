@@ -2,7 +2,7 @@ package org.ackmark.bench.floor;
 
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.model.Quartiles;
 
 /**
  * The result of comparing a log's commit throughput with a baseline of raw writes and syncs (the

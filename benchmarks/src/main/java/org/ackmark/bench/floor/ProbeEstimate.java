@@ -1,6 +1,6 @@
 package org.ackmark.bench.floor;
 
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /**
  * The estimated duration, write volume and disk space of a disk probe, as shown by {@code

@@ -12,12 +12,12 @@ import org.ackmark.bench.machine.SyncPath;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.ProbeResult;
-import org.ackmark.results.ProbePoint;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.text.Phrases;
-import org.ackmark.results.verdict.Evidence;
-import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.verdict.Evidence;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.Phrases;
+import org.ackmark.results.model.ProbePoint;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Summarises a disk probe in sentences: whether syncs reach the device, which I/O method is

@@ -19,7 +19,7 @@ import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.Handicap;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
-import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashClass;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.PosixDisk;

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.ClosedLoop;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.ThreadKind;
 import org.ackmark.wal.store.LogStore;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

@@ -11,7 +11,7 @@ import org.ackmark.bench.measure.Writer;
 import org.ackmark.bench.measure.WriterGroup;
 import org.ackmark.bench.measure.WriterOperation;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.ThreadKind;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.UUID;
 import org.ackmark.bench.analysis.Judgement;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.compare.Outcome;
-import org.ackmark.results.files.DurableFile;
-import org.ackmark.results.json.JsonText;
+import org.ackmark.results.judge.compare.Outcome;
+import org.ackmark.results.store.DurableFile;
+import org.ackmark.results.store.json.JsonText;
 import org.ackmark.results.text.Shell;
 
 /**

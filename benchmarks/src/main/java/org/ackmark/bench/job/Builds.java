@@ -8,7 +8,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildTrees;
 import org.ackmark.bench.process.Repository;
 import org.ackmark.bench.process.ToolException;
-import org.ackmark.results.text.Phrases;
+import org.ackmark.results.model.Phrases;
 
 /**
  * Builds the sides of a comparison in new directories beside each other, so that they differ only

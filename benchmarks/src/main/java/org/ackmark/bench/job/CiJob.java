@@ -15,9 +15,9 @@ import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildTrees;
 import org.ackmark.bench.process.Closing;
-import org.ackmark.results.Reason;
-import org.ackmark.results.ResultsException;
-import org.ackmark.results.Run;
+import org.ackmark.results.model.Reason;
+import org.ackmark.results.model.ResultsException;
+import org.ackmark.results.model.Run;
 
 /**
  * The job that {@code ackmark-ci} starts. It fails if a repository's log or JMH benchmarks have

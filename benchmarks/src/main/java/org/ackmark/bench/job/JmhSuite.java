@@ -17,10 +17,10 @@ import org.ackmark.bench.analysis.Judgement;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildTrees;
-import org.ackmark.results.ResultsException;
-import org.ackmark.results.compare.JmhRounds;
-import org.ackmark.results.compare.Margins;
-import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.judge.compare.JmhRounds;
+import org.ackmark.results.judge.compare.Margins;
+import org.ackmark.results.model.ResultsException;
+import org.ackmark.results.store.StoredRun;
 
 /** Runs a user's JMH benchmarks in rounds, until the verdict is clear or the time is over. */
 final class JmhSuite implements Subject {

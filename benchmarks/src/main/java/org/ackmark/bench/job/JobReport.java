@@ -11,16 +11,16 @@ import org.ackmark.bench.analysis.Judgement;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.DirectoryTrees;
-import org.ackmark.results.Reason;
-import org.ackmark.results.ci.Annotations;
-import org.ackmark.results.ci.GateResult;
-import org.ackmark.results.ci.JUnitReport;
-import org.ackmark.results.ci.StepSummary;
-import org.ackmark.results.compare.Comparison;
-import org.ackmark.results.compare.ComparisonTable;
-import org.ackmark.results.files.DurableFile;
-import org.ackmark.results.json.JsonText;
-import org.ackmark.results.json.Redactor;
+import org.ackmark.results.judge.compare.Comparison;
+import org.ackmark.results.judge.gate.GateResult;
+import org.ackmark.results.model.Reason;
+import org.ackmark.results.show.gate.Annotations;
+import org.ackmark.results.show.gate.ComparisonTable;
+import org.ackmark.results.show.gate.JUnitReport;
+import org.ackmark.results.show.gate.StepSummary;
+import org.ackmark.results.store.DurableFile;
+import org.ackmark.results.store.json.JsonText;
+import org.ackmark.results.store.json.Redactor;
 import org.ackmark.results.text.Wrapping;
 
 /**

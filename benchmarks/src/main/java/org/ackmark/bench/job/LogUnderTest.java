@@ -12,7 +12,7 @@ import org.ackmark.bench.command.CrashesOption;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildTrees;
-import org.ackmark.results.crash.CrashResult;
+import org.ackmark.results.judge.crash.CrashResult;
 
 /** Measures a user's log with {@code ackmark run}, and crashes the very build that is measured. */
 record LogUnderTest(Settings settings, Workspace workspace, Builds builds) implements Subject {

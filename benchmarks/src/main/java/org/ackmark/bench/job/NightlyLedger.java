@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.Optional;
 import org.ackmark.bench.analysis.Judgement;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.results.files.DurableFile;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.store.DurableFile;
 
 /**
  * Decides whether a nightly run is stored, and counts those that could not be.

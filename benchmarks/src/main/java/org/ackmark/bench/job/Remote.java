@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.Repository;
 import org.ackmark.bench.process.ToolException;
-import org.ackmark.results.json.Redactor;
+import org.ackmark.results.store.json.Redactor;
 
 /**
  * Another repository, which is reached with the credentials of the checkout. Git's own messages go

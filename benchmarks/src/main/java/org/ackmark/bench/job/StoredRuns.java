@@ -14,7 +14,7 @@ import org.ackmark.bench.analysis.Judgement;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.DirectoryTrees;
-import org.ackmark.results.baseline.BaselineStore;
+import org.ackmark.results.judge.baseline.BaselineStore;
 import org.ackmark.results.text.Shell;
 
 /**

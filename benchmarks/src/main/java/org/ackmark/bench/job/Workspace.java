@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildTrees;
 import org.ackmark.bench.process.Repository;
-import org.ackmark.results.environment.Fingerprint;
+import org.ackmark.results.model.environment.Fingerprint;
 
 /**
  * The directories of a job that measures, which has its disk to itself. Nothing can clean up after

@@ -11,8 +11,8 @@ import org.ackmark.bench.measure.Records;
 import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.Writer;
 import org.ackmark.bench.measure.WriterGroup;
-import org.ackmark.results.ThreadKind;
-import org.ackmark.results.latency.LatencyRecorder;
+import org.ackmark.results.model.ThreadKind;
+import org.ackmark.results.store.latency.LatencyRecorder;
 import org.ackmark.wal.AckListener;
 
 /**

@@ -7,10 +7,10 @@ import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.machine.limit.SlowCommits;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Limit;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Machine and disk measurements taken during a load test, used to identify its bottleneck.

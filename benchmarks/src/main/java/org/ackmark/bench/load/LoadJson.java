@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.answer.OverriddenSettings;
-import org.ackmark.results.json.JsonText;
+import org.ackmark.results.judge.answer.OverriddenSettings;
+import org.ackmark.results.store.json.JsonText;
 
 /** Renders the results of {@code ackmark load} as JSON. Has no side effects. */
 final class LoadJson {

@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.results.Objective;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.Observation;
-import org.ackmark.results.RunStatus;
-import org.ackmark.results.answer.BackgroundComparison;
-import org.ackmark.results.answer.LoadAnswer;
-import org.ackmark.results.answer.LoadCurve;
-import org.ackmark.results.tradeoff.LoadNames;
+import org.ackmark.results.judge.answer.BackgroundComparison;
+import org.ackmark.results.judge.answer.LoadAnswer;
+import org.ackmark.results.judge.answer.LoadCurve;
+import org.ackmark.results.judge.tradeoff.LoadNames;
+import org.ackmark.results.model.Objective;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.RunStatus;
 
 /**
  * The results of an {@code ackmark load} run, for all measured logs.

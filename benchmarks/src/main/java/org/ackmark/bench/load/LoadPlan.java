@@ -22,13 +22,13 @@ import org.ackmark.bench.session.Disturbance;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Point;
-import org.ackmark.results.Run;
-import org.ackmark.results.ThreadKind;
-import org.ackmark.results.answer.SeparateDisk;
-import org.ackmark.results.json.PlainJson;
-import org.ackmark.results.tradeoff.LoadNames;
-import org.ackmark.results.tradeoff.LoadRanking;
+import org.ackmark.results.judge.answer.SeparateDisk;
+import org.ackmark.results.judge.tradeoff.LoadNames;
+import org.ackmark.results.judge.tradeoff.LoadRanking;
+import org.ackmark.results.model.Point;
+import org.ackmark.results.model.Run;
+import org.ackmark.results.model.ThreadKind;
+import org.ackmark.results.store.json.PlainJson;
 import org.ackmark.wal.Preallocation;
 
 /**

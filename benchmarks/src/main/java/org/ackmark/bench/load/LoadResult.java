@@ -6,9 +6,9 @@ import java.util.Map;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.session.UsualConditions;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Metric;
-import org.ackmark.results.table.LoadTable;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.show.table.LoadTable;
 
 /**
  * The result of a load test at one target rate, which the worker JVM returns as JSON.

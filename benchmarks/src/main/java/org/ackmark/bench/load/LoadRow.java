@@ -8,9 +8,9 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Status;
-import org.ackmark.results.answer.SeparateDisk;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.answer.SeparateDisk;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.model.Status;
 
 /** One log with one record size, and its measurements so far. Measuring blocks. Not thread-safe. */
 final class LoadRow {

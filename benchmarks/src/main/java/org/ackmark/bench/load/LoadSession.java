@@ -14,13 +14,13 @@ import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Observation;
-import org.ackmark.results.RunStatus;
-import org.ackmark.results.answer.BackgroundComparison;
-import org.ackmark.results.tradeoff.RoundRates;
-import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.verdict.SyncDoubts;
+import org.ackmark.results.judge.answer.BackgroundComparison;
+import org.ackmark.results.judge.tradeoff.RoundRates;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.judge.verdict.SyncDoubts;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.RunStatus;
 
 /**
  * Runs an open-loop load test: measures each log at several target rates. With several blocks, the

@@ -8,7 +8,7 @@ import org.ackmark.bench.measure.Shard;
 import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.WriterGroup;
 import org.ackmark.bench.scenario.Bursts;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.ThreadKind;
 
 /**
  * The open-loop load generator of one shard: a dedicated thread sends records at scheduled times.

@@ -2,7 +2,7 @@ package org.ackmark.bench.load;
 
 import java.io.IOException;
 import java.util.function.LongSupplier;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.LatencyHistogram;
 
 /**
  * Sends records at their scheduled times. A sender that falls behind sends all overdue records

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.Observation;
+import org.ackmark.results.model.BackgroundPlace;
+import org.ackmark.results.model.Observation;
 
 /**
  * Lets a resumed load test reuse the measurements that were saved before it was interrupted. The

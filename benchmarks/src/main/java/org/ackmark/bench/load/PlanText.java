@@ -3,7 +3,7 @@ package org.ackmark.bench.load;
 import java.util.Locale;
 import org.ackmark.bench.measure.StoreKeys;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /** Renders the plan of {@code ackmark load} as text. Has no side effects. */
 final class PlanText {

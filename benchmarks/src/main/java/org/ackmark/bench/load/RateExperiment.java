@@ -8,7 +8,7 @@ import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.Experiment;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
-import org.ackmark.results.Observation;
+import org.ackmark.results.model.Observation;
 
 /** A run that consists of open loads. Not thread-safe; single use. */
 public abstract class RateExperiment implements Experiment {

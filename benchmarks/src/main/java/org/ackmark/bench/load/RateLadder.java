@@ -1,6 +1,6 @@
 package org.ackmark.bench.load;
 
-import org.ackmark.results.tradeoff.RoundRates;
+import org.ackmark.results.judge.tradeoff.RoundRates;
 
 /**
  * Chooses the rates of one row of a curve. All rows share the coarse steps, from a load that is

@@ -19,12 +19,12 @@ import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Point;
-import org.ackmark.results.ProbePoint;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.verdict.SyncDoubts;
+import org.ackmark.results.judge.verdict.SyncDoubts;
+import org.ackmark.results.model.BackgroundPlace;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Point;
+import org.ackmark.results.model.ProbePoint;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Runs a load test at one target rate after another, and measures the disk's raw write-and-sync

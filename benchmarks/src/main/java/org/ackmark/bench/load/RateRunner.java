@@ -22,7 +22,7 @@ import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
-import org.ackmark.results.json.PlainJson;
+import org.ackmark.results.store.json.PlainJson;
 
 /**
  * Runs a load test at a single target rate. It prepares the log's segment files, runs the test in a

@@ -6,19 +6,19 @@ import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.scenario.SizeMix;
 import org.ackmark.bench.session.UsualConditions;
-import org.ackmark.results.Breakdown;
-import org.ackmark.results.CpuLoss;
-import org.ackmark.results.HostUse;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Limit;
-import org.ackmark.results.Metric;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.Status;
-import org.ackmark.results.Terms;
-import org.ackmark.results.summary.Sharing;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.summary.Sharing;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.model.Breakdown;
+import org.ackmark.results.model.CpuLoss;
+import org.ackmark.results.model.HostUse;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Status;
+import org.ackmark.results.model.Terms;
 
 /**
  * The result of a load test at one target rate. It uses only data that is saved in the result

@@ -11,15 +11,15 @@ import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.HostUse;
-import org.ackmark.results.Objective;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.summary.Sharing;
-import org.ackmark.results.verdict.CountedSyncs;
-import org.ackmark.results.verdict.Evidence;
-import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.summary.Sharing;
+import org.ackmark.results.judge.verdict.CountedSyncs;
+import org.ackmark.results.judge.verdict.Evidence;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.HostUse;
+import org.ackmark.results.model.Objective;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Quantities;
 
 /**
  * The load test results of one log variant at all tested rates. The log may be replicated.

@@ -24,12 +24,12 @@ import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Metric;
-import org.ackmark.results.Readings;
-import org.ackmark.results.latency.LatencyHistogram;
-import org.ackmark.results.latency.Quantile;
-import org.ackmark.results.latency.Timing;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Readings;
+import org.ackmark.results.store.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.Quantile;
+import org.ackmark.results.store.latency.Timing;
 
 /**
  * Runs the open loads of all shards while it monitors the machine and their disks, to find the

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.results.environment.Device;
+import org.ackmark.results.model.environment.Device;
 
 /**
  * A block device and its underlying devices, as described by sysfs.

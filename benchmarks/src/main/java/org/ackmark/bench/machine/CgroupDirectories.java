@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.results.environment.Cgroup;
+import org.ackmark.results.model.environment.Cgroup;
 
 /**
  * Locates this process's cgroup directories and reads their resource limits. For each controller,

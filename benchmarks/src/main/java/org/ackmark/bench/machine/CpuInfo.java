@@ -5,7 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.ackmark.results.environment.Cpu;
+import org.ackmark.results.model.environment.Cpu;
 
 /** Parses {@code /proc/cpuinfo}, which has one group of {@code key : value} lines per CPU. */
 record CpuInfo(List<String> lines) {

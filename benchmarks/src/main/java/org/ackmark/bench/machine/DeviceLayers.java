@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.verdict.Gap;
 
 /** Follows a sync through block devices, and from a loop device back to {@link MountLayers}. */
 record DeviceLayers(DeviceTree tree, MountLayers mounts) {

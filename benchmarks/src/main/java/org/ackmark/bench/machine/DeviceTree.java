@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.ackmark.results.environment.Device;
-import org.ackmark.results.text.Phrases;
+import org.ackmark.results.model.Phrases;
+import org.ackmark.results.model.environment.Device;
 
 /** Finds block devices in {@code /sys}, and describes them. {@link DeviceLayers} stacks them. */
 record DeviceTree(KernelFiles files) {

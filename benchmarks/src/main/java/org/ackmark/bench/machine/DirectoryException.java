@@ -1,7 +1,7 @@
 package org.ackmark.bench.machine;
 
 import java.io.IOException;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.verdict.Gap;
 
 /**
  * Thrown when a directory can't be used for a benchmark. The one-sentence message names the

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.ackmark.results.BackgroundUse;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.BackgroundUse;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /** Tells whether two directories are on one disk, and recognises a disk later. Blocks briefly. */

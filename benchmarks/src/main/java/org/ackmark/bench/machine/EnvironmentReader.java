@@ -11,12 +11,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.ackmark.results.Parameters;
-import org.ackmark.results.environment.Environment;
-import org.ackmark.results.environment.Jdk;
-import org.ackmark.results.environment.Kernel;
-import org.ackmark.results.environment.Memory;
-import org.ackmark.results.environment.Target;
+import org.ackmark.results.model.Parameters;
+import org.ackmark.results.model.environment.Environment;
+import org.ackmark.results.model.environment.Jdk;
+import org.ackmark.results.model.environment.Kernel;
+import org.ackmark.results.model.environment.Memory;
+import org.ackmark.results.model.environment.Target;
 
 /**
  * Collects the environment details stored with a benchmark run: hardware, kernel, JVM and data

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.DirectoryTrees;
-import org.ackmark.results.environment.Device;
+import org.ackmark.results.model.environment.Device;
 
 /**
  * Describes the benchmark's data directory, its file system and the underlying block devices.

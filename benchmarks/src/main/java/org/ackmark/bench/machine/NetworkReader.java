@@ -4,8 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.results.environment.NetworkInterface;
-import org.ackmark.results.environment.NetworkLink;
+import org.ackmark.results.model.environment.NetworkInterface;
+import org.ackmark.results.model.environment.NetworkLink;
 
 /**
  * Reads the properties of all non-loopback network interfaces from sysfs. Network addresses are not

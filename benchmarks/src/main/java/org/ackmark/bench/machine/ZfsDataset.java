@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.Tool;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.verdict.Gap;
 
 /** Follows a sync into ZFS, which shows neither its settings nor its disks in the mount table. */
 final class ZfsDataset {

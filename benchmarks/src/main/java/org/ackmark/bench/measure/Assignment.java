@@ -9,9 +9,9 @@ import java.util.List;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.MeasuredLog;
-import org.ackmark.results.Breakdown;
-import org.ackmark.results.HostUse;
-import org.ackmark.results.json.PlainJson;
+import org.ackmark.results.model.Breakdown;
+import org.ackmark.results.model.HostUse;
+import org.ackmark.results.store.json.PlainJson;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.scenario.BackgroundIo;
-import org.ackmark.results.Latency;
+import org.ackmark.results.model.Latency;
 
 /**
  * Makes small bursts in shared memory, so that the JIT compiler has translated their code before a

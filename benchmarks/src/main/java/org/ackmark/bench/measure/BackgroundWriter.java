@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.ackmark.bench.machine.DiskIdentity;
 import org.ackmark.bench.process.HelperThread;
 import org.ackmark.bench.scenario.BackgroundIo;
-import org.ackmark.results.BackgroundUse;
-import org.ackmark.results.Latency;
+import org.ackmark.results.model.BackgroundUse;
+import org.ackmark.results.model.Latency;
 
 /**
  * Makes {@link BackgroundIo} on a thread of its own: bursts for the length of a window, or steady

@@ -7,8 +7,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.scenario.SizeMix;
-import org.ackmark.results.Breakdown;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.model.Breakdown;
+import org.ackmark.results.store.latency.LatencyHistogram;
 
 /**
  * Sorts the commits of a measurement by their start, by their size, and by whether they met a burst

@@ -1,6 +1,6 @@
 package org.ackmark.bench.measure;
 
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.ThreadKind;
 
 /**
  * Describes a closed-loop load, in which each writer starts its next operation when the previous

@@ -2,10 +2,10 @@ package org.ackmark.bench.measure;
 
 import java.util.function.LongFunction;
 import org.ackmark.bench.replicas.Outage;
-import org.ackmark.results.FaultPhase;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Readings;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.model.FaultPhase;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Readings;
+import org.ackmark.results.store.latency.LatencyHistogram;
 
 /** Measures the time before, during and after a fault separately. Thread-safe. */
 final class FaultMeter implements Outage.Listener {

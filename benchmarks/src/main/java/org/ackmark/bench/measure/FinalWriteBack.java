@@ -21,7 +21,7 @@ record FinalWriteBack(double periodNs, double writeBackNs, double idleShare) {
         Math.max(1, load.activeNs() / periods), (double) writeBackNs, idleShare);
   }
 
-  /** Returns the value of {@link org.ackmark.results.Metric#WRITE_BACK_RATIO}. */
+  /** Returns the value of {@link org.ackmark.results.model.Metric#WRITE_BACK_RATIO}. */
   double ratio() {
     return writeBackNs / periodNs;
   }

@@ -1,7 +1,7 @@
 package org.ackmark.bench.measure;
 
 import java.io.IOException;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.ThreadKind;
 
 /**
  * A load generator, which runs the writers of a benchmark trial. It can be restarted after {@link

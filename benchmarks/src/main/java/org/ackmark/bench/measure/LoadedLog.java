@@ -16,8 +16,8 @@ import org.ackmark.bench.machine.SyncCounter;
 import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.bench.subject.OpenedLog;
-import org.ackmark.results.Readings;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.Readings;
+import org.ackmark.results.model.ThreadKind;
 import org.ackmark.wal.store.LogStore;
 
 /**

@@ -14,9 +14,9 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.SyncCounter.Count;
 import org.ackmark.bench.machine.SyncWitness;
 import org.ackmark.bench.machine.WriteModes;
-import org.ackmark.results.Metric;
-import org.ackmark.results.Readings;
-import org.ackmark.results.verdict.CountedSyncs;
+import org.ackmark.results.judge.verdict.CountedSyncs;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Readings;
 import org.ackmark.wal.store.Bytes;
 
 /**

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.machine.TaskStat;
-import org.ackmark.results.Metric;
-import org.ackmark.results.Readings;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Readings;
 
 /** Reads what managing memory has cost this JVM so far, so that a slow window can be explained. */
 final class MemoryCounters {

@@ -26,10 +26,10 @@ import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.MeasuredLog;
-import org.ackmark.results.Breakdown;
-import org.ackmark.results.FaultPhase;
-import org.ackmark.results.Metric;
-import org.ackmark.results.Readings;
+import org.ackmark.results.model.Breakdown;
+import org.ackmark.results.model.FaultPhase;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Readings;
 import org.ackmark.wal.WalCounters;
 
 /**

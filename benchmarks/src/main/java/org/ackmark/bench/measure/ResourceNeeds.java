@@ -11,7 +11,7 @@ import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.FileMethod;

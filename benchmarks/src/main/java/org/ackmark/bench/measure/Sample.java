@@ -1,12 +1,12 @@
 package org.ackmark.bench.measure;
 
 import java.util.List;
-import org.ackmark.results.Breakdown;
-import org.ackmark.results.HostUse;
-import org.ackmark.results.Readings;
-import org.ackmark.results.latency.LatencyHistogram;
-import org.ackmark.results.latency.LatencyInterval;
-import org.ackmark.results.latency.Timing;
+import org.ackmark.results.model.Breakdown;
+import org.ackmark.results.model.HostUse;
+import org.ackmark.results.model.Readings;
+import org.ackmark.results.store.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.LatencyInterval;
+import org.ackmark.results.store.latency.Timing;
 
 /**
  * The measurements from one benchmark iteration.

@@ -23,8 +23,8 @@ public final class ShardBalance {
   }
 
   /**
-   * Returns the value of {@link org.ackmark.results.Metric#SLOWEST_SHARD_SHARE}; null if it has no
-   * meaning.
+   * Returns the value of {@link org.ackmark.results.model.Metric#SLOWEST_SHARD_SHARE}; null if it
+   * has no meaning.
    */
   public Double slowestShare() {
     long allDone = LongStream.of(done).sum();

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.OpenedLog;
-import org.ackmark.results.Guarantee;
+import org.ackmark.results.model.Guarantee;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalCounters;

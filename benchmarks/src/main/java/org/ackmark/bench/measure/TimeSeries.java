@@ -3,9 +3,9 @@ package org.ackmark.bench.measure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.ackmark.results.latency.LatencyHistogram;
-import org.ackmark.results.latency.LatencyInterval;
-import org.ackmark.results.latency.Timing;
+import org.ackmark.results.store.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.LatencyInterval;
+import org.ackmark.results.store.latency.Timing;
 
 /**
  * Records per-second throughput and per-interval latency histograms during a benchmark iteration,

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.ackmark.bench.scenario.BackgroundIo;
-import org.ackmark.results.Breakdown;
-import org.ackmark.results.Latency;
+import org.ackmark.results.model.Breakdown;
+import org.ackmark.results.model.Latency;
 
 /**
  * The background I/O of a {@link Trial}, if it has any, and the breakdown of its commits. Bursts

@@ -2,12 +2,12 @@ package org.ackmark.bench.measure;
 
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.results.Breakdown;
-import org.ackmark.results.HostUse;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Metric;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.Readings;
+import org.ackmark.results.model.Breakdown;
+import org.ackmark.results.model.HostUse;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Readings;
 
 /**
  * What a measuring JVM reports of one trial, through JMH or as JSON.

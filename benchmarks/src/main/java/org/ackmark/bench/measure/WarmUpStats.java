@@ -1,11 +1,11 @@
 package org.ackmark.bench.measure;
 
 import java.util.Optional;
-import org.ackmark.results.Cost;
-import org.ackmark.results.Limit;
-import org.ackmark.results.Metric;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.Readings;
+import org.ackmark.results.model.Cost;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Readings;
 
 /**
  * Statistics that show whether a benchmark was fully warmed up, meaning that its code was

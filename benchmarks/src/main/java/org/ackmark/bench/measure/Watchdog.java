@@ -14,8 +14,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.HelperThread;
 import org.ackmark.bench.subject.MeasuredLog;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.json.Redactor;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.store.json.Redactor;
 
 /**
  * Terminates this JVM if the log under test hangs, because a hung thread can't be stopped in any

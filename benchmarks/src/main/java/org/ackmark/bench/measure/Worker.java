@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.ackmark.bench.machine.Heap;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.bench.replicas.ReusedNodes;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.json.PlainJson;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.store.json.PlainJson;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 

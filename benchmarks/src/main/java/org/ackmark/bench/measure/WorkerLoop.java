@@ -9,7 +9,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.ackmark.bench.machine.StandardOutput;
 import org.ackmark.bench.process.ForkFailure;
-import org.ackmark.results.json.PlainJson;
+import org.ackmark.results.store.json.PlainJson;
 
 /**
  * The main loop of a child JVM that runs benchmarks. It answers the requests that a {@link Worker}

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
-import org.ackmark.results.latency.LatencyRecorder;
+import org.ackmark.results.store.latency.LatencyRecorder;
 import org.ackmark.wal.store.Bytes;
 
 /**

@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.scenario.SizeMix;
-import org.ackmark.results.latency.LatencyHistogram;
-import org.ackmark.results.latency.LatencyRecorder;
-import org.ackmark.results.latency.Timing;
+import org.ackmark.results.store.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.LatencyRecorder;
+import org.ackmark.results.store.latency.Timing;
 
 /**
  * The state shared by the writers of a benchmark trial: the writer list, the flag that starts and

@@ -2,7 +2,7 @@ package org.ackmark.bench.objective;
 
 import org.ackmark.bench.input.Label;
 import org.ackmark.bench.input.Rule;
-import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashClass;
 
 /**
  * The type of crash that a user requires the log to survive, ordered from least to most

@@ -1,8 +1,8 @@
 package org.ackmark.bench.objective;
 
 import java.util.Optional;
-import org.ackmark.results.Limit.Cause;
-import org.ackmark.results.Observation;
+import org.ackmark.results.model.Limit.Cause;
+import org.ackmark.results.model.Observation;
 
 /**
  * A cause of slow commits that lies outside the log, such as a pause of the whole process. If such

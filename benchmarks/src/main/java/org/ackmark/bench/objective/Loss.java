@@ -1,7 +1,7 @@
 package org.ackmark.bench.objective;
 
 import org.ackmark.bench.input.Quantity;
-import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.judge.crash.LossBound;
 
 /**
  * Parses a data loss limit, such as {@code 10ms} or {@code 1MiB}, from a command-line option or

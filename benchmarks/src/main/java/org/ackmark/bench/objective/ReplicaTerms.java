@@ -1,6 +1,6 @@
 package org.ackmark.bench.objective;
 
-import static org.ackmark.results.Replication.mayForget;
+import static org.ackmark.results.model.Replication.mayForget;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
-import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.judge.crash.LossBound;
 import org.ackmark.wal.Level;
 
 /**

@@ -17,7 +17,7 @@ import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.replicas.MeasuredRoutes;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.judge.crash.LossBound;
 import org.ackmark.wal.WalOptions;
 
 /**

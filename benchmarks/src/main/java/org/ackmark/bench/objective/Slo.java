@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.NearestForm;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.Quantity;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.latency.Quantile;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.store.latency.Quantile;
 
 /**
  * A service-level objective: upper bounds for response times, such as {@code p99<2ms,max<50ms}.

@@ -1,6 +1,6 @@
 /**
  * The user's requirements for a write-ahead log: response time limits, throughput, and the
  * acceptable data loss for a given type of crash. The loss limit is a {@link
- * org.ackmark.results.crash.LossBound}.
+ * org.ackmark.results.judge.crash.LossBound}.
  */
 package org.ackmark.bench.objective;

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ackmark.quorum.Quorum;
-import org.ackmark.results.Run;
+import org.ackmark.results.model.Run;
 import org.ackmark.wal.Wal;
 import org.apache.commons.codec.digest.DigestUtils;
 

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.store.RunDirectory;
 
 /**
  * Builds a user's project with the user's command, in the working tree or in temporary checkouts.

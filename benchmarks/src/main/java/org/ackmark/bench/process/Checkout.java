@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
-import org.ackmark.results.ResultsException;
-import org.ackmark.results.Run;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.json.Redactor;
+import org.ackmark.results.model.ResultsException;
+import org.ackmark.results.model.Run;
+import org.ackmark.results.store.RunDirectory;
+import org.ackmark.results.store.json.Redactor;
 import org.ackmark.wal.spi.LogProvider;
 
 /**

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.ackmark.results.Reason;
+import org.ackmark.results.model.Reason;
 
 /**
  * Closes several resources, and continues with the remaining resources if one of them fails to

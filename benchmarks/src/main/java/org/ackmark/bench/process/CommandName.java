@@ -2,7 +2,7 @@ package org.ackmark.bench.process;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.ackmark.results.environment.Fingerprint;
+import org.ackmark.results.model.environment.Fingerprint;
 
 /**
  * Names a user's shell command in results, which must not hold its arguments. The name is that of

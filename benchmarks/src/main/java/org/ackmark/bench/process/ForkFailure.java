@@ -2,7 +2,7 @@ package org.ackmark.bench.process;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.results.Reason;
+import org.ackmark.results.model.Reason;
 import org.openjdk.jmh.runner.RunnerException;
 
 /**

@@ -1,7 +1,7 @@
 package org.ackmark.bench.process;
 
 import java.util.Optional;
-import org.ackmark.results.json.PlainJson;
+import org.ackmark.results.store.json.PlainJson;
 import tools.jackson.core.JacksonException;
 
 /** Passes benchmark parameters to a child JVM as JSON in a system property. */

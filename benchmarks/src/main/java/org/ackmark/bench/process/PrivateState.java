@@ -8,10 +8,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.results.ResultsException;
-import org.ackmark.results.environment.Fingerprint;
-import org.ackmark.results.files.DurableFile;
-import org.ackmark.results.json.PlainJson;
+import org.ackmark.results.model.ResultsException;
+import org.ackmark.results.model.environment.Fingerprint;
+import org.ackmark.results.store.DurableFile;
+import org.ackmark.results.store.json.PlainJson;
 
 /**
  * Keeps the commands that {@code --replay} and {@code --resume} need, where only their owner can

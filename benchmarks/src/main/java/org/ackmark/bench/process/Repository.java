@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.Run;
+import org.ackmark.results.model.Run;
 
 /**
  * The Git repository of a user's project. No method changes its working tree, index or references.

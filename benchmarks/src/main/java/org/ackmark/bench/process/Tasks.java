@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.Reason;
+import org.ackmark.results.model.Reason;
 
 /** Runs work on other threads, and throws its failure in the thread that waits for it. */
 public final class Tasks {

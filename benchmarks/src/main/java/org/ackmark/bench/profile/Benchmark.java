@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.input.Label;
 import org.ackmark.bench.replicas.spec.Protocol;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.ThreadKind;
 
 /**
  * The operation, such as a commit, that a workload in a benchmark profile measures. The operation

@@ -13,8 +13,8 @@ import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.machine.probe.WriteStream;
 import org.ackmark.bench.scenario.Bursts;
 import org.ackmark.bench.scenario.SizeMix;
-import org.ackmark.results.watch.FileFamily;
-import org.ackmark.results.watch.Shape;
+import org.ackmark.results.judge.watch.FileFamily;
+import org.ackmark.results.judge.watch.Shape;
 
 /**
  * How the I/O of an entry of a workload varies: the keys of version 2. Immutable.

@@ -16,8 +16,8 @@ import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Bursts;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.scenario.SizeMix;
-import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.Breakdown;
+import org.ackmark.results.model.BackgroundPlace;
+import org.ackmark.results.model.Breakdown;
 import org.ackmark.wal.WalOptions;
 
 /**
@@ -110,7 +110,7 @@ public record Parameter<T>(
   /** Number of independent logs or stores, among which the writers and the keys are divided. */
   public static final Parameter<Long> SHARDS =
       number(
-              org.ackmark.results.Point.SHARDS,
+              org.ackmark.results.model.Point.SHARDS,
               Benchmark::hasWriters,
               Rule.wholeNumber(1, 1024),
               1,

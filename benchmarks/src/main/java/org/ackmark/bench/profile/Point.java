@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.BackgroundPlace;
+import org.ackmark.results.model.ThreadKind;
 
 /**
  * A benchmark configuration: one log with one set of workload parameters. Every measurement runs

@@ -2,7 +2,7 @@ package org.ackmark.bench.profile;
 
 import java.util.Set;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Metric;
+import org.ackmark.results.model.Metric;
 
 /**
  * An entry in a benchmark profile's list of log variants. Immutable.

@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.TextFile;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.files.DurableFile;
-import org.ackmark.results.json.JsonText;
+import org.ackmark.results.judge.tune.TuneResult;
+import org.ackmark.results.judge.tune.TuneWords;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.store.DurableFile;
+import org.ackmark.results.store.json.JsonText;
 import org.ackmark.results.text.Wrapping;
-import org.ackmark.results.tune.TuneResult;
-import org.ackmark.results.tune.TuneWords;
 import org.ackmark.wal.spi.LogProvider;
 
 /**

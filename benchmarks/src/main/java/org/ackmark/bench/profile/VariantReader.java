@@ -11,7 +11,7 @@ import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlNode.Scalar;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Metric;
+import org.ackmark.results.model.Metric;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 

@@ -10,14 +10,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.ackmark.bench.machine.probe.CpuLoad;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.text.Phrases;
-import org.ackmark.results.watch.BlindSpot;
-import org.ackmark.results.watch.FileFamily;
-import org.ackmark.results.watch.FileFamily.Blocks;
-import org.ackmark.results.watch.FileFamily.Kind;
-import org.ackmark.results.watch.SyncMethod;
-import org.ackmark.results.watch.WatchResult;
+import org.ackmark.results.judge.watch.BlindSpot;
+import org.ackmark.results.judge.watch.FileFamily;
+import org.ackmark.results.judge.watch.FileFamily.Blocks;
+import org.ackmark.results.judge.watch.FileFamily.Kind;
+import org.ackmark.results.judge.watch.SyncMethod;
+import org.ackmark.results.judge.watch.WatchResult;
+import org.ackmark.results.model.Phrases;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Derives a workload description from a program's I/O trace, as recorded by {@code ackmark watch}.

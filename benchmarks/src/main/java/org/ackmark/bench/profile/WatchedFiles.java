@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ackmark.bench.machine.probe.WriteStream;
 import org.ackmark.bench.scenario.SizeMix;
-import org.ackmark.results.watch.FileFamily.Blocks;
-import org.ackmark.results.watch.SyncMethod;
+import org.ackmark.results.judge.watch.FileFamily.Blocks;
+import org.ackmark.results.judge.watch.SyncMethod;
 
 /**
  * One entry of a {@link WatchedWorkload}: a program's write and sync pattern for one group of

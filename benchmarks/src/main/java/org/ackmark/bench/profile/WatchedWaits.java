@@ -3,10 +3,10 @@ package org.ackmark.bench.profile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.ackmark.results.watch.BlindSpot;
-import org.ackmark.results.watch.FileFamily;
-import org.ackmark.results.watch.SyncMethod;
-import org.ackmark.results.watch.WatchResult;
+import org.ackmark.results.judge.watch.BlindSpot;
+import org.ackmark.results.judge.watch.FileFamily;
+import org.ackmark.results.judge.watch.SyncMethod;
+import org.ackmark.results.judge.watch.WatchResult;
 
 /**
  * Finds waits for the disk that a workload can't express, so that a check must not pass. Has no

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.ackmark.results.watch.WatchResult;
+import org.ackmark.results.judge.watch.WatchResult;
 
 /**
  * The contents of {@code workload.yaml}, which describes a program's writes and syncs on one disk.

@@ -15,8 +15,8 @@ import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Sharding;
-import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.BackgroundPlace;
+import org.ackmark.results.model.ThreadKind;
 import org.ackmark.wal.spi.LogProvider;
 
 /**

@@ -5,7 +5,7 @@ import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.scenario.SizeMix;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Rejects keys of a workload file that no program could produce together, as after an edit of only

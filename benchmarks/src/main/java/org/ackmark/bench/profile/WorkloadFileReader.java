@@ -12,8 +12,8 @@ import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlReader;
 import org.ackmark.bench.machine.probe.CpuLoad;
-import org.ackmark.results.watch.FileFamily.Blocks;
-import org.ackmark.results.watch.SyncMethod;
+import org.ackmark.results.judge.watch.FileFamily.Blocks;
+import org.ackmark.results.judge.watch.SyncMethod;
 
 /** Parses and validates a {@link WatchedWorkload} file. Each error includes its source location. */
 final class WorkloadFileReader {

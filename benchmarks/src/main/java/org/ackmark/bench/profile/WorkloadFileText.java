@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.ackmark.bench.input.Quantity;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /** Writes a {@link WatchedWorkload} as YAML. Has no side effects. */
 final class WorkloadFileText {

@@ -16,8 +16,8 @@ import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.scenario.SizeMix;
 import org.ackmark.bench.subject.Sharding;
-import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.BackgroundPlace;
+import org.ackmark.results.model.ThreadKind;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Bursts;
 import org.ackmark.bench.scenario.SizeMix;
-import org.ackmark.results.watch.FileFamily;
+import org.ackmark.results.judge.watch.FileFamily;
 
 /**
  * Turns the sizes and bursts of a workload file into those of a load on Ackmark's log. Immutable.

@@ -3,9 +3,9 @@ package org.ackmark.bench.quorum;
 import org.ackmark.quorum.check.History;
 import org.ackmark.quorum.check.Operation;
 import org.ackmark.quorum.check.Staleness;
-import org.ackmark.results.verdict.Evidence;
-import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.verdict.Evidence;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.judge.verdict.Verdict;
 
 /** What a history needs to be called linearizable. Without it, any store would pass. */
 enum HistoryEvidence implements Evidence {

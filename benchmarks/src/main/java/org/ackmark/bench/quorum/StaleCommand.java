@@ -20,7 +20,7 @@ import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.quorum.Quorum;
-import org.ackmark.results.json.JsonText;
+import org.ackmark.results.store.json.JsonText;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.io.PosixDisk;

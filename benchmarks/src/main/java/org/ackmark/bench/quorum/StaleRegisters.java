@@ -38,7 +38,7 @@ import org.ackmark.quorum.register.ReadRepair;
 import org.ackmark.quorum.register.RegisterMessage;
 import org.ackmark.quorum.register.RegisterOptions;
 import org.ackmark.quorum.register.RegisterStore;
-import org.ackmark.results.Reason;
+import org.ackmark.results.model.Reason;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.store.Batch;
 import org.ackmark.wal.store.Bytes;

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.Quorum;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.judge.verdict.Evidence;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.results.stats.BinomialShare;
 import org.ackmark.results.stats.Interval;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.TableStyle;
-import org.ackmark.results.verdict.Evidence;
-import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.verdict.Verdict;
 import org.ackmark.wal.Variant;
 
 /**

@@ -10,9 +10,9 @@ import org.ackmark.bench.replicas.node.Names;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.quorum.net.NodeId;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.json.Redactor;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.store.json.Redactor;
 
 /**
  * What the doctor and a short probe of the disk found on the host of each follower. Immutable.

@@ -11,8 +11,8 @@ import org.ackmark.bench.replicas.node.ControlMessage;
 import org.ackmark.bench.replicas.node.HostReading;
 import org.ackmark.bench.replicas.node.TimedDisk;
 import org.ackmark.quorum.net.NodeId;
-import org.ackmark.results.HostUse;
-import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.model.HostUse;
+import org.ackmark.results.store.RunDirectory;
 
 /**
  * Measures what each host does while the writers work. It asks the hosts only between the periods

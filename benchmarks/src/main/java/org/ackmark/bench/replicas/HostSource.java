@@ -13,7 +13,7 @@ import org.ackmark.bench.replicas.spec.Login;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.replicas.ssh.SshHosts;
-import org.ackmark.results.text.Phrases;
+import org.ackmark.results.model.Phrases;
 import org.ackmark.results.text.Wrapping;
 
 /**

@@ -20,7 +20,7 @@ import org.ackmark.bench.replicas.node.EchoMessage;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.TcpNetwork;
-import org.ackmark.results.crash.Spread;
+import org.ackmark.results.judge.crash.Spread;
 
 /**
  * Measures the link to a node: the round trip of a small message while it is idle, as ping does,

@@ -20,11 +20,11 @@ import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Route;
 import org.ackmark.bench.replicas.spec.Zones;
 import org.ackmark.quorum.net.NodeId;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.environment.Environment;
-import org.ackmark.results.environment.HostLink;
-import org.ackmark.results.environment.NetworkInterface;
-import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.environment.Environment;
+import org.ackmark.results.model.environment.HostLink;
+import org.ackmark.results.model.environment.NetworkInterface;
+import org.ackmark.results.store.RunDirectory;
 
 /**
  * The round-trip time, jitter and bandwidth measured from this machine to each replica host. They

@@ -12,8 +12,8 @@ import org.ackmark.bench.replicas.node.ControlMessage;
 import org.ackmark.bench.replicas.node.EchoMessage;
 import org.ackmark.quorum.net.NodeId;
 import org.ackmark.quorum.tcp.TcpNetwork;
-import org.ackmark.results.ProbePoint;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.model.ProbePoint;
+import org.ackmark.results.store.latency.LatencyHistogram;
 
 /**
  * Measures the network latency and bandwidth to a replica node by sending it {@link EchoMessage}s.

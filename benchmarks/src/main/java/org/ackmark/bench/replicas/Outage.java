@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.quorum.net.NodeId;
-import org.ackmark.results.FaultPhase;
+import org.ackmark.results.model.FaultPhase;
 
 /**
  * Injects a fault during a measurement by slowing down or killing the highest-numbered replica.

@@ -25,13 +25,13 @@ import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.replicas.ssh.Ssh;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Finding.Severity;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.SchemaVersion;
-import org.ackmark.results.environment.Environment;
-import org.ackmark.results.environment.HostLink;
-import org.ackmark.results.json.JsonReader;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Finding.Severity;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.SchemaVersion;
+import org.ackmark.results.model.environment.Environment;
+import org.ackmark.results.model.environment.HostLink;
+import org.ackmark.results.store.json.JsonReader;
 
 /**
  * Represents the replica nodes of a multi-host benchmark. Each node reports its Ackmark version,
@@ -111,7 +111,7 @@ public record ReplicaHosts(
   /**
    * Returns the machine of each node with its link, by the node's name.
    *
-   * @throws org.ackmark.results.ResultsException if a node has sent an invalid description
+   * @throws org.ackmark.results.model.ResultsException if a node has sent an invalid description
    */
   public Map<String, Environment> environments() {
     Map<String, Environment> environments = new HashMap<>();

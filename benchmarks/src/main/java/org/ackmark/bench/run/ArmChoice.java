@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.subject.Handicap;
-import org.ackmark.results.Arm;
+import org.ackmark.results.model.Arm;
 
 /**
  * The builds that the user wants to compare within one benchmark run. Immutable.

@@ -19,8 +19,8 @@ import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.session.RunConsole;
 import org.ackmark.bench.subject.Handicap;
-import org.ackmark.results.Arm;
-import org.ackmark.results.Run;
+import org.ackmark.results.model.Arm;
+import org.ackmark.results.model.Run;
 
 /**
  * Manages the worker JVMs of a benchmark run. A worker is a child process that runs JMH.

@@ -10,12 +10,12 @@ import org.ackmark.bench.machine.WriteCaps;
 import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Cost;
-import org.ackmark.results.Limit;
-import org.ackmark.results.Metric;
-import org.ackmark.results.Observation;
-import org.ackmark.results.summary.Bottleneck;
-import org.ackmark.results.summary.DiskUse;
+import org.ackmark.results.judge.summary.Bottleneck;
+import org.ackmark.results.judge.summary.DiskUse;
+import org.ackmark.results.model.Cost;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Observation;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 

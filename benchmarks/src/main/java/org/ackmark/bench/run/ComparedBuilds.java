@@ -14,7 +14,7 @@ import org.ackmark.bench.process.Plugin;
 import org.ackmark.bench.process.PluginLoader;
 import org.ackmark.bench.process.Repository;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.results.Run;
+import org.ackmark.results.model.Run;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.spi.ForeignLog;

@@ -7,7 +7,7 @@ import org.ackmark.bench.crash.simulated.PowerCuts;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.session.ExperimentEnd;
 import org.ackmark.bench.session.Recording;
-import org.ackmark.results.RunStatus;
+import org.ackmark.results.model.RunStatus;
 
 /**
  * Runs the two phases of {@code ackmark run}: performance measurements, then simulated power cuts.

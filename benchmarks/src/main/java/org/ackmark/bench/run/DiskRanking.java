@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.command.Terminal;
-import org.ackmark.results.export.MachinesExport;
-import org.ackmark.results.machines.Machines;
-import org.ackmark.results.machines.MachinesReader;
-import org.ackmark.results.machines.MachinesTable;
-import org.ackmark.results.report.Report;
+import org.ackmark.results.judge.machines.Machines;
+import org.ackmark.results.judge.machines.MachinesReader;
+import org.ackmark.results.show.export.MachinesExport;
+import org.ackmark.results.show.report.Report;
+import org.ackmark.results.show.table.MachinesTable;
 
 /** Compares the runs that one command has made on several disks. Not thread-safe. */
 final class DiskRanking {

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.ackmark.bench.machine.probe.Floor;
 import org.ackmark.bench.session.Floors;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.model.Quartiles;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 

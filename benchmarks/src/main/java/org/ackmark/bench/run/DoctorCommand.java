@@ -10,8 +10,8 @@ import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.doctor.Doctor;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.results.json.JsonText;
-import org.ackmark.results.json.Redactor;
+import org.ackmark.results.store.json.JsonText;
+import org.ackmark.results.store.json.Redactor;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.json.JsonText;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.store.json.JsonText;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.TableStyle;
 

@@ -9,20 +9,20 @@ import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.session.Recording;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Status;
-import org.ackmark.results.answer.Answers;
-import org.ackmark.results.crash.Losses;
-import org.ackmark.results.crash.ReplicaLosses;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.report.RunSections;
-import org.ackmark.results.sweep.Sweep;
-import org.ackmark.results.tradeoff.LossEvidence;
-import org.ackmark.results.tradeoff.PooledTails;
-import org.ackmark.results.tradeoff.Sustained;
-import org.ackmark.results.tradeoff.Tiebreak;
-import org.ackmark.results.tradeoff.Tradeoff;
-import org.ackmark.results.tradeoff.Tradeoffs;
+import org.ackmark.results.judge.answer.Answers;
+import org.ackmark.results.judge.crash.Losses;
+import org.ackmark.results.judge.crash.ReplicaLosses;
+import org.ackmark.results.judge.sweep.Sweep;
+import org.ackmark.results.judge.tradeoff.LossEvidence;
+import org.ackmark.results.judge.tradeoff.PooledTails;
+import org.ackmark.results.judge.tradeoff.Sustained;
+import org.ackmark.results.judge.tradeoff.Tiebreak;
+import org.ackmark.results.judge.tradeoff.Tradeoff;
+import org.ackmark.results.judge.tradeoff.Tradeoffs;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Status;
+import org.ackmark.results.show.report.RunSections;
+import org.ackmark.results.store.RunDirectory;
 
 /**
  * Measures single rows after the blocks, for {@link TiebreakRounds} and {@link SustainedRows}. The

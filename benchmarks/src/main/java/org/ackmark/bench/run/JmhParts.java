@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import org.ackmark.bench.process.DirectoryTrees;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.jmh.JmhResults;
+import org.ackmark.results.store.RunDirectory;
+import org.ackmark.results.store.jmh.JmhResults;
 
 /**
  * Collects the JMH result files of individual measurements, and merges them into one file for other

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.process.Plugin;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Run;
+import org.ackmark.results.model.Run;
 import org.ackmark.wal.spi.LogProvider;
 
 /**

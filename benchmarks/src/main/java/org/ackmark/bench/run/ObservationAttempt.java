@@ -13,16 +13,16 @@ import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.ObservationFactory;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Conditions;
-import org.ackmark.results.CpuLoss;
-import org.ackmark.results.Limit;
-import org.ackmark.results.Metric;
-import org.ackmark.results.Observation;
-import org.ackmark.results.ObservationBuilder;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.Readings;
-import org.ackmark.results.Status;
-import org.ackmark.results.answer.StoreRace;
+import org.ackmark.results.judge.answer.StoreRace;
+import org.ackmark.results.model.Conditions;
+import org.ackmark.results.model.CpuLoss;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.ObservationBuilder;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Readings;
+import org.ackmark.results.model.Status;
 
 /**
  * The raw result of one measurement, as reported by the benchmark JVM. The result is checked for

@@ -11,10 +11,10 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.Disturbance;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Guarantee;
-import org.ackmark.results.Observation;
-import org.ackmark.results.ObservationBuilder;
-import org.ackmark.results.Parameters;
+import org.ackmark.results.model.Guarantee;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.ObservationBuilder;
+import org.ackmark.results.model.Parameters;
 import org.ackmark.wal.io.FileMethod;
 
 /**
@@ -88,9 +88,9 @@ record PlannedObservation(int block, int position, Point point, String arm) {
     };
   }
 
-  org.ackmark.results.Point resultPoint() {
+  org.ackmark.results.model.Point resultPoint() {
     Point point = point();
-    return new org.ackmark.results.Point(
+    return new org.ackmark.results.model.Point(
         point.benchmark().label(),
         point.log().name(),
         log().guarantee(),

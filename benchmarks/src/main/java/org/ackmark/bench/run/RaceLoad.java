@@ -8,9 +8,9 @@ import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.ThreadKind;
-import org.ackmark.results.answer.ThirdPartyComparison;
-import org.ackmark.results.json.Redactor;
+import org.ackmark.results.judge.answer.ThirdPartyComparison;
+import org.ackmark.results.model.ThreadKind;
+import org.ackmark.results.store.json.Redactor;
 
 /**
  * Plans the open-loop load test that runs after Ackmark's logs have been compared with third-party

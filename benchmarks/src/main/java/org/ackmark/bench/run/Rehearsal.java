@@ -14,8 +14,8 @@ import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.Recording;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Warms up a new JVM once for all its measurements: it runs their points unrecorded, round after

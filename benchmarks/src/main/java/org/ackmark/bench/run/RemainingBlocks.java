@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
-import org.ackmark.results.Observation;
-import org.ackmark.results.answer.Finalists;
-import org.ackmark.results.summary.Groups;
+import org.ackmark.results.judge.answer.Finalists;
+import org.ackmark.results.model.Groups;
+import org.ackmark.results.model.Observation;
 
 /**
  * The rounds of measurements, called blocks, that a new or resumed benchmark run still has to

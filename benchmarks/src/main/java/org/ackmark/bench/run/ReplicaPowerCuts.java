@@ -14,11 +14,11 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Zoning;
-import org.ackmark.results.crash.ReplicaLoss;
-import org.ackmark.results.crash.ReplicaLoss.Fate;
-import org.ackmark.results.crash.ReplicaLosses;
-import org.ackmark.results.crash.StoreLoss;
+import org.ackmark.results.judge.crash.ReplicaLoss;
+import org.ackmark.results.judge.crash.ReplicaLoss.Fate;
+import org.ackmark.results.judge.crash.ReplicaLosses;
+import org.ackmark.results.judge.crash.StoreLoss;
+import org.ackmark.results.model.Zoning;
 
 /**
  * Plans and simulates crashes for the replicated logs and the stores in a benchmark run. Immutable.

@@ -2,7 +2,7 @@ package org.ackmark.bench.run;
 
 import java.util.Optional;
 import org.ackmark.bench.subject.Handicap;
-import org.ackmark.results.Arm;
+import org.ackmark.results.model.Arm;
 
 /**
  * One of the builds that a benchmark run compares, optionally with a deliberate slowdown.

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.Floors;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Keeps the time of a run on its disk: it announces the estimate, says how much is left, and

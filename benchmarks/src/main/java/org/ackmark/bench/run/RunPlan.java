@@ -34,12 +34,12 @@ import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.results.GateQuestion;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.RunRequest;
-import org.ackmark.results.answer.Finalists;
+import org.ackmark.results.judge.answer.Finalists;
+import org.ackmark.results.model.GateQuestion;
+import org.ackmark.results.model.Groups;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.RunRequest;
 import org.ackmark.results.stats.SequentialMean;
-import org.ackmark.results.summary.Groups;
 import org.ackmark.wal.spi.LogProvider;
 
 /**

@@ -18,9 +18,9 @@ import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.results.Observation;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.store.RunDirectory;
 
 /** Turns the options of a run into its plan, and makes the builds of an own log on the way. */
 record RunPlanner(

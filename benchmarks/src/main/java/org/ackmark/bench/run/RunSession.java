@@ -23,17 +23,17 @@ import org.ackmark.bench.session.MeasurementMethod;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.RunConsole;
-import org.ackmark.results.Arm;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Point;
-import org.ackmark.results.ProbePoint;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.RunStatus;
-import org.ackmark.results.Status;
-import org.ackmark.results.answer.Finalists;
-import org.ackmark.results.files.StoredRun;
-import org.ackmark.results.json.PlainJson;
-import org.ackmark.results.verdict.CountedSyncs;
+import org.ackmark.results.judge.answer.Finalists;
+import org.ackmark.results.judge.verdict.CountedSyncs;
+import org.ackmark.results.model.Arm;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Point;
+import org.ackmark.results.model.ProbePoint;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.RunStatus;
+import org.ackmark.results.model.Status;
+import org.ackmark.results.store.StoredRun;
+import org.ackmark.results.store.json.PlainJson;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

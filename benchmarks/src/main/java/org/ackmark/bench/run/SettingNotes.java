@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.text.Phrases;
+import org.ackmark.results.model.Phrases;
+import org.ackmark.results.model.Quantities;
 
 /** Says before a run where it will not measure what the name or setting of a log suggests. */
 record SettingNotes(Profile profile) {

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.ackmark.bench.analysis.ComparisonOptions;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Point;
-import org.ackmark.results.Status;
-import org.ackmark.results.compare.Effect;
-import org.ackmark.results.compare.Outcome;
-import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.judge.compare.Effect;
+import org.ackmark.results.judge.compare.Outcome;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Point;
+import org.ackmark.results.model.Status;
+import org.ackmark.results.store.StoredRun;
 
 /**
  * Chooses what a comparison of builds measures next: the benchmarks on which {@code gate} has no

@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.Recording;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.summary.Throughput;
-import org.ackmark.results.tradeoff.DropCheck;
-import org.ackmark.results.tradeoff.Sustained;
-import org.ackmark.results.tradeoff.Tradeoff;
+import org.ackmark.results.judge.summary.Throughput;
+import org.ackmark.results.judge.tradeoff.DropCheck;
+import org.ackmark.results.judge.tradeoff.Sustained;
+import org.ackmark.results.judge.tradeoff.Tradeoff;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Gives sustained runs to the rows that {@linkplain Sustained#wanted need one}, because a cache or

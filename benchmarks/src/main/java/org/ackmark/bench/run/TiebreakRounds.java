@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.session.Recording;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Status;
-import org.ackmark.results.text.Phrases;
-import org.ackmark.results.tradeoff.Tiebreak;
-import org.ackmark.results.tradeoff.Tradeoff;
+import org.ackmark.results.judge.tradeoff.Tiebreak;
+import org.ackmark.results.judge.tradeoff.Tradeoff;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Phrases;
+import org.ackmark.results.model.Status;
 
 /**
  * Measures the rows that compete for a recommendation in further interleaved rounds, until each is

@@ -4,7 +4,7 @@ import java.util.List;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.results.stats.Bisection;
 
 /**

@@ -7,7 +7,7 @@ import org.ackmark.bench.command.ThirdPartyLogOptions;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.results.report.view.Words;
+import org.ackmark.results.show.report.view.Words;
 import org.ackmark.results.text.Wrapping;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.spi.LogProvider;

@@ -5,7 +5,7 @@ import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.YamlNode;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Moves a share of evenly spaced events into a burst in each period. The mean rate stays.

@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.Breakdown;
-import org.ackmark.results.Point;
+import org.ackmark.results.model.BackgroundPlace;
+import org.ackmark.results.model.Breakdown;
+import org.ackmark.results.model.Point;
 
 /**
  * What a load has beside its rate and its log. Immutable.

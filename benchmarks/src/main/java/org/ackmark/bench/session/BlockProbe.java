@@ -14,7 +14,7 @@ import org.ackmark.bench.machine.probe.Probe;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.Setting;
-import org.ackmark.results.ProbePoint;
+import org.ackmark.results.model.ProbePoint;
 
 /**
  * Measures the disk's raw write-and-sync latency at the start of a benchmark run and after every

@@ -2,8 +2,8 @@ package org.ackmark.bench.session;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.ackmark.results.Observation;
-import org.ackmark.results.files.ObservationLog;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.store.ObservationLog;
 
 /**
  * Collects and saves the measurements of a benchmark run, which are taken in rounds. It also

@@ -1,7 +1,7 @@
 package org.ackmark.bench.session;
 
 import java.util.Locale;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /**
  * The change in the disk's raw latency between the start and the end of one round of measurements.

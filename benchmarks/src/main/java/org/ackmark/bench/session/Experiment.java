@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.results.Arm;
-import org.ackmark.results.Observation;
+import org.ackmark.results.model.Arm;
+import org.ackmark.results.model.Observation;
 
 /**
  * The steps of a benchmark run that differ from one command to another. {@link RecordedSession}

@@ -1,10 +1,10 @@
 package org.ackmark.bench.session;
 
 import java.util.List;
-import org.ackmark.results.Objective;
-import org.ackmark.results.Observation;
-import org.ackmark.results.RunStatus;
-import org.ackmark.results.Status;
+import org.ackmark.results.model.Objective;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.RunStatus;
+import org.ackmark.results.model.Status;
 
 /**
  * The final status of a benchmark run (an {@link Experiment}) that was not interrupted.

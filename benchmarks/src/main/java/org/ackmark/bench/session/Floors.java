@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.ProbePoint;
+import org.ackmark.results.model.ProbePoint;
 import org.ackmark.wal.io.FileMethod;
 
 /**

@@ -10,16 +10,16 @@ import java.util.stream.Collectors;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Replication;
-import org.ackmark.results.ResultsException;
-import org.ackmark.results.SchemaVersion;
-import org.ackmark.results.crash.CrashArchive;
-import org.ackmark.results.crash.CrashResult;
-import org.ackmark.results.crash.LogInRun;
-import org.ackmark.results.crash.Losses;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.json.Redactor;
+import org.ackmark.results.judge.crash.CrashArchive;
+import org.ackmark.results.judge.crash.CrashResult;
+import org.ackmark.results.judge.crash.LogInRun;
+import org.ackmark.results.judge.crash.Losses;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Replication;
+import org.ackmark.results.model.ResultsException;
+import org.ackmark.results.model.SchemaVersion;
+import org.ackmark.results.store.RunDirectory;
+import org.ackmark.results.store.json.Redactor;
 
 /**
  * Looks up how much data the logs in a benchmark run lost in earlier crash tests and simulated

@@ -10,14 +10,14 @@ import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.replicas.HostMeter;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.HostUse;
-import org.ackmark.results.Metric;
-import org.ackmark.results.Observation;
-import org.ackmark.results.ObservationBuilder;
-import org.ackmark.results.Readings;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.verdict.CountedSyncs;
-import org.ackmark.results.verdict.DurableSyncs;
+import org.ackmark.results.judge.verdict.CountedSyncs;
+import org.ackmark.results.judge.verdict.DurableSyncs;
+import org.ackmark.results.model.HostUse;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.ObservationBuilder;
+import org.ackmark.results.model.Readings;
+import org.ackmark.results.store.RunDirectory;
 import org.ackmark.wal.io.FileMethod;
 
 /**

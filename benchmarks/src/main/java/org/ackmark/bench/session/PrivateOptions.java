@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.CommandName;
 import org.ackmark.bench.process.PrivateState;
-import org.ackmark.results.Run;
-import org.ackmark.results.json.Redactor;
+import org.ackmark.results.model.Run;
+import org.ackmark.results.store.json.Redactor;
 import org.ackmark.results.text.Shell;
 
 /**

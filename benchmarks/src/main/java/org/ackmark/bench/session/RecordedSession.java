@@ -23,18 +23,18 @@ import org.ackmark.bench.replicas.HostDiagnoses;
 import org.ackmark.bench.replicas.ReplicaHosts;
 import org.ackmark.bench.replicas.spec.Hosts;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.results.Arm;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Reason;
-import org.ackmark.results.ResultsException;
-import org.ackmark.results.Run;
-import org.ackmark.results.RunStatus;
-import org.ackmark.results.compare.SetupChange;
-import org.ackmark.results.environment.Environment;
-import org.ackmark.results.files.ProfileHash;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.json.PlainJson;
-import org.ackmark.results.json.Redactor;
+import org.ackmark.results.judge.compare.SetupChange;
+import org.ackmark.results.model.Arm;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Reason;
+import org.ackmark.results.model.ResultsException;
+import org.ackmark.results.model.Run;
+import org.ackmark.results.model.RunStatus;
+import org.ackmark.results.model.environment.Environment;
+import org.ackmark.results.store.ProfileHash;
+import org.ackmark.results.store.RunDirectory;
+import org.ackmark.results.store.json.PlainJson;
+import org.ackmark.results.store.json.Redactor;
 import tools.jackson.databind.node.StringNode;
 
 /**
@@ -72,7 +72,7 @@ public final class RecordedSession {
    * @param interruption the caller closes it after reporting how the run ended
    * @return the result; empty if the doctor refused, and nothing was recorded
    * @throws org.ackmark.bench.machine.DirectoryException if the directory can't be used
-   * @throws org.ackmark.results.ResultsException if the results can't be written
+   * @throws org.ackmark.results.model.ResultsException if the results can't be written
    * @throws UsageException if the run to continue has another identity, or is still running
    * @throws InterruptedException if it was stopped before it had files; nothing is kept
    * @throws IOException if the device failed, or the experiment can't continue

@@ -9,11 +9,11 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.scenario.Scenario;
-import org.ackmark.results.Observation;
-import org.ackmark.results.ProbePoint;
-import org.ackmark.results.Run;
-import org.ackmark.results.environment.Environment;
-import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.ProbePoint;
+import org.ackmark.results.model.Run;
+import org.ackmark.results.model.environment.Environment;
+import org.ackmark.results.store.RunDirectory;
 
 /**
  * The work directory, result files and console that are available to a running benchmark (an {@link

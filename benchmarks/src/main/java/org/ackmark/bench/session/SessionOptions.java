@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.replicas.spec.Hosts;
-import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.model.BackgroundPlace;
 
 /**
  * The options common to all benchmark runs that save their results: the work and result

@@ -8,14 +8,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.results.Conditions;
-import org.ackmark.results.CpuLoss;
-import org.ackmark.results.Guarantee;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Point;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.Quartiles;
-import org.ackmark.results.Replication;
+import org.ackmark.results.model.Conditions;
+import org.ackmark.results.model.CpuLoss;
+import org.ackmark.results.model.Guarantee;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Point;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Quartiles;
+import org.ackmark.results.model.Replication;
 
 /**
  * Detects outside interference in a benchmark run. A measurement is marked as unreliable

@@ -20,7 +20,7 @@ import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.process.Plugin;
 import org.ackmark.bench.process.PluginLoader;
-import org.ackmark.results.environment.Fingerprint;
+import org.ackmark.results.model.environment.Fingerprint;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.spi.LogProvider;
 

@@ -7,11 +7,11 @@ import java.util.stream.Stream;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.systems.MeasuredSetting;
-import org.ackmark.results.systems.SettingLoss;
-import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.systems.MeasuredSetting;
+import org.ackmark.results.judge.systems.SettingLoss;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.Objective.Outcome;
 
 /**
  * Determines which durability settings of a storage system lose no more than the user allows. It
@@ -41,7 +41,7 @@ record Advice(StorageSystem system, String bounds, List<Judged> judged, int left
     }
   }
 
-  private enum Needed implements org.ackmark.results.verdict.Evidence {
+  private enum Needed implements org.ackmark.results.judge.verdict.Evidence {
     SOURCE,
     NO_COUNTEREXAMPLE,
     TESTED_LIKE_ITS_RIVALS

@@ -23,18 +23,18 @@ import org.ackmark.bench.measure.Shard;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Scenario;
-import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.Breakdown;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.answer.BackgroundBlocks.Block;
-import org.ackmark.results.answer.BackgroundComparison;
-import org.ackmark.results.answer.SeparateDisk;
-import org.ackmark.results.latency.Quantile;
-import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.verdict.SyncDoubts;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.answer.BackgroundBlocks.Block;
+import org.ackmark.results.judge.answer.BackgroundComparison;
+import org.ackmark.results.judge.answer.SeparateDisk;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.judge.verdict.SyncDoubts;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.BackgroundPlace;
+import org.ackmark.results.model.Breakdown;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.store.latency.Quantile;
 
 /**
  * The part of {@code ackmark check} that writes at a fixed rate alone and beside background I/O, in

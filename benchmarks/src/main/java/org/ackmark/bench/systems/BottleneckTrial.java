@@ -10,10 +10,10 @@ import org.ackmark.bench.machine.probe.Probe;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.Setting;
-import org.ackmark.results.Limit;
-import org.ackmark.results.ProbePoint;
-import org.ackmark.results.summary.Bottleneck;
-import org.ackmark.results.summary.DiskUse;
+import org.ackmark.results.judge.summary.Bottleneck;
+import org.ackmark.results.judge.summary.DiskUse;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.ProbePoint;
 
 /**
  * Finds out what limits commit throughput, by writing one commit at a time while monitoring the

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.Terms;
-import org.ackmark.results.verdict.DurableSyncs;
-import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.verdict.SyncDoubts;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.verdict.DurableSyncs;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.judge.verdict.SyncDoubts;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Terms;
 
 /** The evidence and the words that both forms of {@code ackmark check} share. */
 final class CheckAnswer {

@@ -3,11 +3,11 @@ package org.ackmark.bench.systems;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.ackmark.bench.machine.probe.PacedCommits;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Limit;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.ProbePoint;
-import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.judge.answer.BackgroundComparison;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.ProbePoint;
 
 /**
  * The result of {@code ackmark check}: the commit rate a disk sustains with a storage system's

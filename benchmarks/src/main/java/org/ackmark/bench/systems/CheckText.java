@@ -3,16 +3,16 @@ package org.ackmark.bench.systems;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.probe.PacedCommits;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Limit;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.ProbePoint;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.answer.BackgroundComparison;
-import org.ackmark.results.systems.MeasuredSetting;
+import org.ackmark.results.judge.answer.BackgroundComparison;
+import org.ackmark.results.judge.systems.MeasuredSetting;
+import org.ackmark.results.judge.verdict.DurableSyncs;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.ProbePoint;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.TableStyle;
-import org.ackmark.results.verdict.DurableSyncs;
 
 /** Formats the result of {@code ackmark check} for the terminal. */
 record CheckText(CheckResult result, Document out) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.probe.UnavailableException;
-import org.ackmark.results.Finding;
+import org.ackmark.results.model.Finding;
 
 /**
  * Where and how {@code ackmark check} writes, be it like a system or like a workload. Immutable.

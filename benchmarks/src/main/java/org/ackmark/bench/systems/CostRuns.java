@@ -18,20 +18,20 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.process.Checkout;
 import org.ackmark.bench.process.DirectoryTrees;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Parameters;
-import org.ackmark.results.Quartiles;
-import org.ackmark.results.Run;
-import org.ackmark.results.ThreadKind;
-import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.summary.Throughput;
+import org.ackmark.results.judge.systems.SettingCost;
+import org.ackmark.results.judge.tradeoff.LossEvidence;
+import org.ackmark.results.judge.tradeoff.PooledTails;
+import org.ackmark.results.judge.tradeoff.Tradeoff;
+import org.ackmark.results.judge.tradeoff.Tradeoffs;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Parameters;
+import org.ackmark.results.model.Quartiles;
+import org.ackmark.results.model.Run;
+import org.ackmark.results.model.ThreadKind;
 import org.ackmark.results.stats.PairedRatio;
-import org.ackmark.results.summary.Throughput;
-import org.ackmark.results.systems.SettingCost;
-import org.ackmark.results.tradeoff.LossEvidence;
-import org.ackmark.results.tradeoff.PooledTails;
-import org.ackmark.results.tradeoff.Tradeoff;
-import org.ackmark.results.tradeoff.Tradeoffs;
 
 /**
  * Compares the commit throughput of a storage system's settings, with one client. An external

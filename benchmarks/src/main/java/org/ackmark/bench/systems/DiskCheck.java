@@ -15,15 +15,15 @@ import org.ackmark.bench.machine.probe.UnavailableException;
 import org.ackmark.bench.machine.probe.WriteStream;
 import org.ackmark.bench.measure.RateDrops;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Guarantee;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Limit;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.verdict.DurableSyncs;
-import org.ackmark.results.verdict.Evidence;
-import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.verdict.DurableSyncs;
+import org.ackmark.results.judge.verdict.Evidence;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Guarantee;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Objective.Outcome;
 
 /**
  * Imitates a storage system's write pattern on a disk, and checks whether the disk is fast enough.

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.results.Guarantee;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.systems.MeasuredSetting;
-import org.ackmark.results.text.Phrases;
+import org.ackmark.results.judge.systems.MeasuredSetting;
+import org.ackmark.results.model.Guarantee;
+import org.ackmark.results.model.Phrases;
+import org.ackmark.results.show.report.view.Words;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 

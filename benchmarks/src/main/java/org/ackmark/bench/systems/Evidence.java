@@ -1,6 +1,6 @@
 package org.ackmark.bench.systems;
 
-import org.ackmark.results.Labelled;
+import org.ackmark.results.model.Labelled;
 
 /**
  * The type of evidence for a statement about a storage system: documented, inferred from source

@@ -5,12 +5,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.ackmark.bench.systems.StorageSystem.Remark;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.systems.MeasuredSetting;
+import org.ackmark.results.judge.systems.MeasuredSetting;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Phrases;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
-import org.ackmark.results.text.Phrases;
 
 /**
  * Formats the terminal output of {@code ackmark explain}: storage systems, their durability

@@ -3,8 +3,8 @@ package org.ackmark.bench.systems;
 import java.util.Arrays;
 import java.util.List;
 import org.ackmark.bench.measure.RateDrops;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Quartiles;
 
 /**
  * A disk's maximum throughput as a multiple of a workload's rate. A value of 1 means no spare

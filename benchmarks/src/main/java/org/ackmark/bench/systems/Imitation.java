@@ -5,9 +5,9 @@ import org.ackmark.bench.profile.FileShape;
 import org.ackmark.bench.profile.WatchedFiles;
 import org.ackmark.bench.scenario.Bursts;
 import org.ackmark.bench.scenario.SizeMix;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.text.Phrases;
-import org.ackmark.results.watch.SyncMethod;
+import org.ackmark.results.judge.watch.SyncMethod;
+import org.ackmark.results.model.Phrases;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.wal.io.FileMethod;
 
 /**

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ackmark.bench.machine.probe.PacedCommits;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.text.Phrases;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Phrases;
+import org.ackmark.results.model.Quantities;
 
 /** Words the values that {@code ackmark check} judged, in the units of the requirement. Pure. */
 record JudgedValues(MeasuredWrites carried, DurabilitySetting setting, DiskRequirement need) {

@@ -5,9 +5,9 @@ import org.ackmark.bench.machine.DiskIdentity;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.profile.WatchedFiles;
 import org.ackmark.bench.profile.WatchedWorkload;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Quantities;
 
 /** Checks an imitation against the trace, which is possible only on the disk that was traced. */
 final class Likeness {

@@ -4,9 +4,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.results.systems.MeasuredSetting;
-import org.ackmark.results.systems.MeasuredSystems;
-import org.ackmark.results.systems.SettingLoss;
+import org.ackmark.results.judge.systems.MeasuredSetting;
+import org.ackmark.results.judge.systems.MeasuredSystems;
+import org.ackmark.results.judge.systems.SettingLoss;
 import org.ackmark.wal.spi.LogProvider;
 
 /**

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.results.ResultsException;
-import org.ackmark.results.compare.EnvironmentDifference;
-import org.ackmark.results.environment.Environment;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.judge.compare.EnvironmentDifference;
+import org.ackmark.results.model.ResultsException;
+import org.ackmark.results.model.environment.Environment;
+import org.ackmark.results.store.RunDirectory;
+import org.ackmark.results.store.StoredRun;
 
 /**
  * Finds the saved benchmark runs of this machine. A run counts only if its CPU, file system and

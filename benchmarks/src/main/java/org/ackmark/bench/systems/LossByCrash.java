@@ -8,10 +8,10 @@ import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.Loss;
-import org.ackmark.results.Guarantee;
-import org.ackmark.results.crash.LossBound;
-import org.ackmark.results.report.view.Words;
-import org.ackmark.results.text.Phrases;
+import org.ackmark.results.judge.crash.LossBound;
+import org.ackmark.results.model.Guarantee;
+import org.ackmark.results.model.Phrases;
+import org.ackmark.results.show.report.view.Words;
 
 /**
  * A storage system's documented data loss after a process crash, an OS crash and a power loss. Each

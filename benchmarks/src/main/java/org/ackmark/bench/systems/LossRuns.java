@@ -19,15 +19,15 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.device.FileSystemLike;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.process.Checkout;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashControl;
-import org.ackmark.results.crash.CrashOutcome;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.CrashVerdict;
-import org.ackmark.results.json.Redactor;
-import org.ackmark.results.systems.MeasuredSystems;
-import org.ackmark.results.systems.RunLoss;
-import org.ackmark.results.systems.SettingLoss;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashControl;
+import org.ackmark.results.judge.crash.CrashOutcome;
+import org.ackmark.results.judge.crash.CrashRow;
+import org.ackmark.results.judge.crash.CrashVerdict;
+import org.ackmark.results.judge.systems.MeasuredSystems;
+import org.ackmark.results.judge.systems.RunLoss;
+import org.ackmark.results.judge.systems.SettingLoss;
+import org.ackmark.results.store.json.Redactor;
 
 /**
  * Crash-tests storage system settings in turn, for one crash type and file system. Saves the

@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.probe.PacedCommits;
 import org.ackmark.bench.machine.probe.ProbeResult;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.ProbePoint;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.ProbePoint;
 import org.ackmark.wal.Variant;
 
 /**

@@ -1,6 +1,6 @@
 package org.ackmark.bench.systems;
 
-import org.ackmark.results.ProbePoint;
+import org.ackmark.results.model.ProbePoint;
 
 /**
  * A period of steady throughput during a long run of {@code ackmark check}. A lasting drop in

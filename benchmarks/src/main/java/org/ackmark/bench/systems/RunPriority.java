@@ -1,6 +1,6 @@
 package org.ackmark.bench.systems;
 
-import org.ackmark.results.systems.SettingLoss;
+import org.ackmark.results.judge.systems.SettingLoss;
 
 /**
  * How urgently a storage system setting needs more crash tests. The constants are ordered from

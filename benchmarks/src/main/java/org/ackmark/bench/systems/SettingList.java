@@ -19,11 +19,11 @@ import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlReader;
 import org.ackmark.bench.systems.ListedSetting.Kind;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.crash.LossBound;
-import org.ackmark.results.systems.DocumentedLoss;
-import org.ackmark.results.systems.Setup;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.judge.crash.LossBound;
+import org.ackmark.results.judge.systems.DocumentedLoss;
+import org.ackmark.results.judge.systems.Setup;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 

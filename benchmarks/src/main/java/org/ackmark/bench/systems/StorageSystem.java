@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.NearestName;
-import org.ackmark.results.Labelled;
+import org.ackmark.results.model.Labelled;
 import org.ackmark.results.text.Shell;
 
 /**

@@ -20,13 +20,13 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.session.RunConsole;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.environment.Environment;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.json.Redactor;
-import org.ackmark.results.summary.Groups;
-import org.ackmark.results.systems.MeasuredSystems;
-import org.ackmark.results.systems.SettingCost;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.systems.MeasuredSystems;
+import org.ackmark.results.judge.systems.SettingCost;
+import org.ackmark.results.model.Groups;
+import org.ackmark.results.model.environment.Environment;
+import org.ackmark.results.store.RunDirectory;
+import org.ackmark.results.store.json.Redactor;
 
 /**
  * Runs the benchmarks and crash tests for {@code ackmark systems}, skipping crash tests that

@@ -3,7 +3,7 @@ package org.ackmark.bench.systems;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
 

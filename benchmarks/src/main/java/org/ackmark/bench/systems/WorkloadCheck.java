@@ -15,15 +15,15 @@ import org.ackmark.bench.profile.WatchedFiles;
 import org.ackmark.bench.profile.WatchedWorkload;
 import org.ackmark.bench.systems.WorkloadResult.Entry;
 import org.ackmark.bench.systems.WorkloadResult.Grouped;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.text.Phrases;
-import org.ackmark.results.verdict.DurableSyncs;
-import org.ackmark.results.verdict.Evidence;
-import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.verdict.DurableSyncs;
+import org.ackmark.results.judge.verdict.Evidence;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Phrases;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Checks whether a disk can sustain a workload recorded by {@code ackmark watch}. Writes at the

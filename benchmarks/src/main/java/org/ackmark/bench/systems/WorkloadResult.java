@@ -2,10 +2,10 @@ package org.ackmark.bench.systems;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.judge.answer.BackgroundComparison;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Objective.Outcome;
 
 /**
  * The result of {@code ackmark check --workload}, which tests whether a disk can sustain a

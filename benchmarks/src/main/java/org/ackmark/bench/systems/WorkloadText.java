@@ -6,14 +6,14 @@ import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.systems.WorkloadResult.Entry;
 import org.ackmark.bench.systems.WorkloadResult.Grouped;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.answer.BackgroundComparison;
+import org.ackmark.results.judge.answer.BackgroundComparison;
+import org.ackmark.results.judge.verdict.DurableSyncs;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Phrases;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.results.text.Document;
-import org.ackmark.results.text.Phrases;
 import org.ackmark.results.text.TableStyle;
-import org.ackmark.results.verdict.DurableSyncs;
 
 /**
  * Formats the result of {@code ackmark check --workload} for the terminal, starting with the

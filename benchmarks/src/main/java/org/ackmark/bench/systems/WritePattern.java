@@ -8,8 +8,8 @@ import org.ackmark.bench.machine.probe.WriteStream;
 import org.ackmark.bench.systems.DurabilitySetting.SyncCall;
 import org.ackmark.bench.systems.StorageSystem.FileUse;
 import org.ackmark.bench.systems.StorageSystem.Writes;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.watch.FileFamily.Blocks;
+import org.ackmark.results.judge.watch.FileFamily.Blocks;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.wal.Variant;
 
 /**

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.Replication;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Replication;
 
 /**
  * Tunes one or several quorums, or numbers of shards. It first searches the settings of each,

@@ -3,9 +3,9 @@ package org.ackmark.bench.tune;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.results.Limit;
-import org.ackmark.results.Limit.Cause;
-import org.ackmark.results.Observation;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Limit.Cause;
+import org.ackmark.results.model.Observation;
 
 /**
  * Writes explanatory notes for the result of {@code ackmark tune}. The notes name the bottleneck of

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.model.Objective.Outcome;
 
 /**
  * Checks one latency limit, such as {@code p99<2ms}, against repeated load tests of a log

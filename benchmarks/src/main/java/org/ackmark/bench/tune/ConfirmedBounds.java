@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.model.Objective.Outcome;
 
 /**
  * Suggests less strict latency objectives when the tuner could not confirm the objective that the

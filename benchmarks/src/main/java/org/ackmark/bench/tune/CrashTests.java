@@ -6,18 +6,18 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.ThreadKind;
-import org.ackmark.results.answer.CrashEvidence;
-import org.ackmark.results.crash.Coverage;
-import org.ackmark.results.crash.CoverageText;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.LossLabels;
-import org.ackmark.results.crash.Losses;
-import org.ackmark.results.crash.MeasuredLoad;
-import org.ackmark.results.crash.StoreLoss;
-import org.ackmark.results.crash.StoreLoss.Failure;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.answer.CrashEvidence;
+import org.ackmark.results.judge.crash.Coverage;
+import org.ackmark.results.judge.crash.CoverageText;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashRow;
+import org.ackmark.results.judge.crash.LossLabels;
+import org.ackmark.results.judge.crash.Losses;
+import org.ackmark.results.judge.crash.MeasuredLoad;
+import org.ackmark.results.judge.crash.StoreLoss;
+import org.ackmark.results.judge.crash.StoreLoss.Failure;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.model.ThreadKind;
 
 /**
  * What crash tests have shown about the tuner's settings. Immutable.

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.tune.KnobCurve;
+import org.ackmark.results.judge.tune.KnobCurve;
 import org.ackmark.wal.WalOptions;
 
 /**

@@ -6,12 +6,12 @@ import java.util.Optional;
 import org.ackmark.bench.load.RateTrial;
 import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Metric;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Status;
-import org.ackmark.results.latency.LatencyHistogram;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Status;
+import org.ackmark.results.store.latency.LatencyHistogram;
 
 /**
  * The result of one load test of a log configuration, run in a separate process. Immutable.

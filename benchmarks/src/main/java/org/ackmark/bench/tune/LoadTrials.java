@@ -5,12 +5,12 @@ import java.util.List;
 import org.ackmark.bench.load.RateObserver;
 import org.ackmark.bench.load.RateTrial;
 import org.ackmark.bench.session.UsualConditions;
-import org.ackmark.results.Observation;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.latency.HistogramFiles;
-import org.ackmark.results.latency.LatencyHistogram;
-import org.ackmark.results.latency.LatencyInterval;
-import org.ackmark.results.latency.Timing;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.store.RunDirectory;
+import org.ackmark.results.store.latency.HistogramFiles;
+import org.ackmark.results.store.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.LatencyInterval;
+import org.ackmark.results.store.latency.Timing;
 
 /**
  * Runs and records the tuner's load tests on the real machine. Raw disk latency is measured before

@@ -15,17 +15,17 @@ import org.ackmark.bench.crash.simulated.StoreCrashLab;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.answer.CrashEvidence;
-import org.ackmark.results.crash.CrashArchive;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashResult;
-import org.ackmark.results.crash.LogInRun;
-import org.ackmark.results.crash.Losses;
-import org.ackmark.results.crash.MeasuredLoad;
-import org.ackmark.results.crash.ReplicaLosses;
-import org.ackmark.results.crash.StoreLoss;
-import org.ackmark.results.summary.Groups;
-import org.ackmark.results.verdict.CountedSyncs;
+import org.ackmark.results.judge.answer.CrashEvidence;
+import org.ackmark.results.judge.crash.CrashArchive;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashResult;
+import org.ackmark.results.judge.crash.LogInRun;
+import org.ackmark.results.judge.crash.Losses;
+import org.ackmark.results.judge.crash.MeasuredLoad;
+import org.ackmark.results.judge.crash.ReplicaLosses;
+import org.ackmark.results.judge.crash.StoreLoss;
+import org.ackmark.results.judge.verdict.CountedSyncs;
+import org.ackmark.results.model.Groups;
 
 /**
  * Checks that log configurations meet their durability guarantees. For each configuration, it uses

@@ -2,7 +2,7 @@ package org.ackmark.bench.tune;
 
 import java.util.List;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.LatencyHistogram;
 
 /**
  * Computes a latency percentile or maximum over the combined records of several load tests, so that

@@ -8,7 +8,7 @@ import java.util.List;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.process.Tasks;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.wal.Variant;
 
 /**

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.profile.KnobValues;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;

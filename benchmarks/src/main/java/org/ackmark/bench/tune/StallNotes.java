@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Writes explanatory notes for the result of {@code ackmark tune}. The notes describe the load

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.replicas.spec.Placement;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.wal.Level;
 
 /**

@@ -7,8 +7,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.ackmark.bench.machine.probe.Floor;
 import org.ackmark.bench.process.Tasks;
-import org.ackmark.results.Quartiles;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.model.Quartiles;
+import org.ackmark.results.store.latency.LatencyHistogram;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 

@@ -8,8 +8,8 @@ import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.tune.SettingTrials.Stage;
-import org.ackmark.results.answer.SeparateDisk;
-import org.ackmark.results.latency.Quantile;
+import org.ackmark.results.judge.answer.SeparateDisk;
+import org.ackmark.results.store.latency.Quantile;
 
 /**
  * Plans load test durations so that tuning fits in the {@code --time} limit. {@link TimedTrials}

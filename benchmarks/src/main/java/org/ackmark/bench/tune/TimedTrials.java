@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Quartiles;
-import org.ackmark.results.summary.Groups;
+import org.ackmark.results.model.Groups;
+import org.ackmark.results.model.Quartiles;
 import org.ackmark.wal.WalOptions;
 
 /**

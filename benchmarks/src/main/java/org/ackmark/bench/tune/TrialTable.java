@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.model.Quartiles;
 
 /**
  * Stores the results of the tuner's short load tests at one commit rate, and computes a score for

@@ -3,13 +3,13 @@ package org.ackmark.bench.tune;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.crash.LossBound;
-import org.ackmark.results.verdict.Evidence;
-import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.verdict.SyncDoubts;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.crash.LossBound;
+import org.ackmark.results.judge.verdict.Evidence;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.judge.verdict.SyncDoubts;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Quantities;
 
 /** What {@code tune} needs to recommend a setting whose load tests have not failed. */
 enum TuneEvidence implements Evidence {

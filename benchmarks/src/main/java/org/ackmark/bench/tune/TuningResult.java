@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.model.Objective.Outcome;
 
 /**
  * The tuner's in-memory result: the best log configuration and the alternatives considered.

@@ -11,13 +11,13 @@ import org.ackmark.bench.profile.KnobTexts;
 import org.ackmark.bench.replicas.spec.Layout;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.quorum.Quorum;
-import org.ackmark.results.Breakdown;
-import org.ackmark.results.Run;
-import org.ackmark.results.TypedCommand;
+import org.ackmark.results.judge.tune.TuneResult;
+import org.ackmark.results.judge.tune.TunedSetting;
+import org.ackmark.results.model.Breakdown;
+import org.ackmark.results.model.Run;
+import org.ackmark.results.model.TypedCommand;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Shell;
-import org.ackmark.results.tune.TuneResult;
-import org.ackmark.results.tune.TunedSetting;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 

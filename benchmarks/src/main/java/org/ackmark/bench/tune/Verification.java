@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.stats.RatioFamily;
 

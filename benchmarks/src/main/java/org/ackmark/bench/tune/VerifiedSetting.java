@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.Interference;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.RatioFamily;
 

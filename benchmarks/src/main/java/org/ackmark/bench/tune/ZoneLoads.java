@@ -12,8 +12,8 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.replicas.spec.Layout;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.Zoning;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Zoning;
 
 /**
  * Shows how the recommended configuration of a replicated log performs when the leader is in a

@@ -5,16 +5,16 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.ackmark.bench.machine.trace.Disk;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.bench.machine.trace.FileCall.Flag;
-import org.ackmark.bench.machine.trace.FileCall.Kind;
-import org.ackmark.bench.machine.trace.ProgramListener;
-import org.ackmark.results.json.Redactor;
-import org.ackmark.results.watch.BlindSpot.Cause;
-import org.ackmark.results.watch.FileFamily.Blocks;
-import org.ackmark.results.watch.SlowCall.Waited;
-import org.ackmark.results.watch.SyncMethod;
+import org.ackmark.bench.trace.Disk;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.bench.trace.FileCall.Flag;
+import org.ackmark.bench.trace.FileCall.Kind;
+import org.ackmark.bench.trace.ProgramListener;
+import org.ackmark.results.judge.watch.BlindSpot.Cause;
+import org.ackmark.results.judge.watch.FileFamily.Blocks;
+import org.ackmark.results.judge.watch.SlowCall.Waited;
+import org.ackmark.results.judge.watch.SyncMethod;
+import org.ackmark.results.store.json.Redactor;
 
 /**
  * Aggregates traced system calls into the statistics that {@code ackmark watch} reports. Not

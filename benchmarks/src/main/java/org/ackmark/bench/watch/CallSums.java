@@ -2,10 +2,10 @@ package org.ackmark.bench.watch;
 
 import java.util.Set;
 import org.HdrHistogram.Histogram;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.results.Latency;
-import org.ackmark.results.latency.LatencyHistogram;
-import org.ackmark.results.watch.FileFamily.Calls;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.results.judge.watch.FileFamily.Calls;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.store.latency.LatencyHistogram;
 
 /**
  * Accumulates latency and size histograms for either the writes or the syncs on one group of traced

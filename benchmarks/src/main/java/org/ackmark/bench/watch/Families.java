@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.machine.trace.Disk;
-import org.ackmark.results.json.Redactor;
-import org.ackmark.results.watch.FileFamily.Kind;
+import org.ackmark.bench.trace.Disk;
+import org.ackmark.results.judge.watch.FileFamily.Kind;
+import org.ackmark.results.store.json.Redactor;
 
 /**
  * Groups traced files into families. A family is a set of files whose paths are identical apart

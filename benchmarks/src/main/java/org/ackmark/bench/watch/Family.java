@@ -3,15 +3,15 @@ package org.ackmark.bench.watch;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.Map;
-import org.ackmark.bench.machine.trace.Disk;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.results.watch.FileFamily;
-import org.ackmark.results.watch.FileFamily.Blocks;
-import org.ackmark.results.watch.FileFamily.Kind;
-import org.ackmark.results.watch.FileFamily.MethodCount;
-import org.ackmark.results.watch.FileFamily.Step;
-import org.ackmark.results.watch.FileFamily.Unsynced;
-import org.ackmark.results.watch.SyncMethod;
+import org.ackmark.bench.trace.Disk;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.results.judge.watch.FileFamily;
+import org.ackmark.results.judge.watch.FileFamily.Blocks;
+import org.ackmark.results.judge.watch.FileFamily.Kind;
+import org.ackmark.results.judge.watch.FileFamily.MethodCount;
+import org.ackmark.results.judge.watch.FileFamily.Step;
+import org.ackmark.results.judge.watch.FileFamily.Unsynced;
+import org.ackmark.results.judge.watch.SyncMethod;
 
 /**
  * Accumulates write and sync statistics for one group of similarly named files ({@link

@@ -1,7 +1,7 @@
 package org.ackmark.bench.watch;
 
 import java.util.regex.Pattern;
-import org.ackmark.bench.machine.trace.FileCall;
+import org.ackmark.bench.trace.FileCall;
 
 /** Counts the names of one traced file, and the syncs that were in vain because it had none. */
 final class FileLinks {

@@ -7,10 +7,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.machine.trace.Disk;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.results.json.Redactor;
-import org.ackmark.results.watch.Renames;
+import org.ackmark.bench.trace.Disk;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.results.judge.watch.Renames;
+import org.ackmark.results.store.json.Redactor;
 
 /**
  * Counts a traced program's renames, and tracks each rename until its target directory is synced.

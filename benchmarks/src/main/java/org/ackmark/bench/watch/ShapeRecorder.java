@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.ackmark.results.Quartiles;
-import org.ackmark.results.watch.Shape;
+import org.ackmark.results.judge.watch.Shape;
+import org.ackmark.results.model.Quartiles;
 
 /**
  * Finds the sizes of the syncs of one file family, and its bursts. Times count from the start of

@@ -3,8 +3,8 @@ package org.ackmark.bench.watch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.results.watch.SlowCall.Waited;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.results.judge.watch.SlowCall.Waited;
 
 /**
  * Retains the slowest traced system calls. One stall delays many calls, so calls that are close

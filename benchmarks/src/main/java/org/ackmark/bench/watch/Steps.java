@@ -2,7 +2,7 @@ package org.ackmark.bench.watch;
 
 import java.util.Arrays;
 import java.util.List;
-import org.ackmark.results.watch.FileFamily.Step;
+import org.ackmark.results.judge.watch.FileFamily.Step;
 
 /**
  * A time series of write and sync statistics for one group of traced files, with a fixed number of

@@ -4,9 +4,9 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.Set;
-import org.ackmark.bench.machine.trace.Disk;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.results.watch.SyncMethod;
+import org.ackmark.bench.trace.Disk;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.results.judge.watch.SyncMethod;
 
 /**
  * Measures how long the data that a traced program writes remains unsynced. Each write is tracked

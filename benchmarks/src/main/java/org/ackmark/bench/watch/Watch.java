@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.ackmark.bench.machine.BusyCpus;
-import org.ackmark.bench.machine.trace.ProgramTrace;
 import org.ackmark.bench.process.Tasks.Task;
-import org.ackmark.results.json.Redactor;
-import org.ackmark.results.watch.WatchResult;
-import org.ackmark.results.watch.WatchResult.Ending;
+import org.ackmark.bench.trace.ProgramTrace;
+import org.ackmark.results.judge.watch.WatchResult;
+import org.ackmark.results.judge.watch.WatchResult.Ending;
+import org.ackmark.results.store.json.Redactor;
 
 /**
  * Traces a process's file I/O for a given duration, or until the process and all its children have

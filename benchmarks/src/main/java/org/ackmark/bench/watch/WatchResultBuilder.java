@@ -4,18 +4,18 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import org.ackmark.bench.machine.trace.Disk;
-import org.ackmark.bench.machine.trace.FileCall;
 import org.ackmark.bench.process.Checkout;
-import org.ackmark.results.SchemaVersion;
-import org.ackmark.results.json.Redactor;
-import org.ackmark.results.verdict.Gap;
-import org.ackmark.results.watch.BlindSpot;
-import org.ackmark.results.watch.FileFamily;
-import org.ackmark.results.watch.SlowCall;
-import org.ackmark.results.watch.WatchResult;
-import org.ackmark.results.watch.WatchResult.Ending;
-import org.ackmark.results.watch.WatchedDisk;
+import org.ackmark.bench.trace.Disk;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.judge.watch.BlindSpot;
+import org.ackmark.results.judge.watch.FileFamily;
+import org.ackmark.results.judge.watch.SlowCall;
+import org.ackmark.results.judge.watch.WatchResult;
+import org.ackmark.results.judge.watch.WatchResult.Ending;
+import org.ackmark.results.judge.watch.WatchedDisk;
+import org.ackmark.results.model.SchemaVersion;
+import org.ackmark.results.store.json.Redactor;
 
 /**
  * Builds the final {@link WatchResult} from the statistics that {@code ackmark watch} collected in

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.cli.RecordedRun;
 import org.ackmark.bench.command.Terminal;
-import org.ackmark.results.ci.GateResult;
-import org.ackmark.results.ci.StepSummary;
-import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.judge.gate.GateResult;
+import org.ackmark.results.show.gate.StepSummary;
+import org.ackmark.results.store.StoredRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.ackmark.bench.architecture.cycle.Egg;
-import org.ackmark.results.summary.Summary;
+import org.ackmark.results.judge.summary.Summary;
 import org.junit.jupiter.api.Test;
 
 /** Keeps the code as ARCHITECTURE.md draws it. */
@@ -36,6 +36,7 @@ public class ArchitectureTest {
           "scenario",
           "process",
           "machine",
+          "trace",
           "replicas",
           "subject",
           "measure",
@@ -61,6 +62,10 @@ public class ArchitectureTest {
           entry("tune", Set.of("load", "crash")),
           entry("watch", Set.of()));
 
+  /** The layers of the module {@code results}. Each may use those before it. */
+  private static final List<String> RESULTS =
+      List.of("model", "text", "stats", "store", "judge", "show");
+
   private static final String ENTRY = "cli";
 
   /** The one class that runs tools, and the owners of long-lived processes. */
@@ -71,8 +76,8 @@ public class ArchitectureTest {
           "crash.killed.VictimProcess",
           "crash.power.SyncProcess",
           "job.Runner",
-          "machine.pause.CallGate",
-          "machine.trace.InstanceRemover",
+          "trace.pause.CallGate",
+          "trace.InstanceRemover",
           "measure.Worker",
           "replicas.etcd.EtcdMember",
           "replicas.node.NodeProcess",
@@ -110,6 +115,33 @@ public class ArchitectureTest {
     assertReports(new Arrows(BASE, FEATURES, "main"), "cli is neither .*");
   }
 
+  @Test
+  void shouldUseOnlyLowerLayersOfResults() {
+    assertEquals(Set.of(), upwards(RESULTS));
+    assertTrue(upwards(RESULTS.reversed()).contains("show -> judge"), "the search finds nothing");
+  }
+
+  /** Returns the arrows that lead to a later one of these layers, or from none of them. */
+  private static Set<String> upwards(List<String> layers) {
+    Set<String> arrows = new TreeSet<>();
+    for (JavaClass type : PRODUCT) {
+      for (var dependency : type.getDirectDependenciesFromSelf()) {
+        String from = layerOfResults(type);
+        String to = layerOfResults(dependency.getTargetClass());
+        if (!from.isEmpty() && layers.indexOf(to) > layers.indexOf(from)) {
+          arrows.add(from + " -> " + to);
+        }
+      }
+    }
+    return arrows;
+  }
+
+  /** Returns the first word of a package below {@code results}; empty in other modules. */
+  private static String layerOfResults(JavaClass type) {
+    String[] words = type.getBaseComponentType().getName().split("\\.");
+    return words.length > 3 && words[2].equals("results") ? words[3] : "";
+  }
+
   private static void assertReports(Arrows wrong, String pattern) {
     NavigableSet<String> found = wrong.violations(PRODUCT);
     assertTrue(found.stream().anyMatch(line -> line.matches(pattern)), found::toString);
@@ -130,7 +162,7 @@ public class ArchitectureTest {
     Pattern laboratory =
         Pattern.compile(
             bench
-                + "(watch|systems|crash\\.(killed|power|driver|step|cause)|machine\\.(trace|pause|device\\.Fuse)).*");
+                + "(watch|systems|crash\\.(killed|power|driver|step|cause)|trace|machine\\.device\\.Fuse).*");
     List<JavaClass> reached =
         new ArrayList<>(
             PRODUCT.stream()
@@ -188,7 +220,8 @@ public class ArchitectureTest {
     for (JavaClass type : classes) {
       type.getAccessesFromSelf().stream()
           .map(it -> it.getTargetOwner().getName() + "." + it.getName())
-          .filter(it -> it.matches(".*\\.results\\.summary\\.(Summary\\.of|Throughput\\.byBlock)"))
+          .filter(it ->
+              it.matches(".*\\.results\\.judge\\.summary\\.(Summary\\.of|Throughput\\.byBlock)"))
           .forEach(_ -> builders.add(type.getSimpleName()));
     }
     return builders;

@@ -14,12 +14,12 @@ import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.load.StoredLoad;
 import org.ackmark.bench.session.RecordedSession.Recorded;
-import org.ackmark.results.crash.CrashResult;
-import org.ackmark.results.crash.LossTable;
-import org.ackmark.results.crash.Losses;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.json.JsonText;
-import org.ackmark.results.tune.TuneResult;
+import org.ackmark.results.judge.crash.CrashResult;
+import org.ackmark.results.judge.crash.Losses;
+import org.ackmark.results.judge.tune.TuneResult;
+import org.ackmark.results.show.crash.LossTable;
+import org.ackmark.results.store.RunDirectory;
+import org.ackmark.results.store.json.JsonText;
 
 /**
  * Lets a command print its result as if it had just measured a stored run. No option does that, so

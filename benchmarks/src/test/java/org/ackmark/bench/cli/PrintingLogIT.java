@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.process.OwnLogSource;
 import org.ackmark.bench.run.DiskFolder;
-import org.ackmark.results.RunStatus;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.json.JsonReader;
+import org.ackmark.results.model.RunStatus;
+import org.ackmark.results.store.RunDirectory;
+import org.ackmark.results.store.json.JsonReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.ackmark.bench.scenario.Scenario;
-import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.model.BackgroundPlace;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -9,7 +9,7 @@ import java.util.Set;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.judge.crash.CrashOutcome;
 import org.junit.jupiter.api.Test;
 
 class CrashSessionTest {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.json.JsonText;
+import org.ackmark.results.store.json.JsonText;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import org.ackmark.bench.floor.FioReport.FioComparison;
 import org.ackmark.bench.machine.probe.BuildDirectory;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.model.Quartiles;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.ackmark.bench.replicas.NicProbe;
-import org.ackmark.results.Latency;
-import org.ackmark.results.ProbePoint;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.ProbePoint;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 

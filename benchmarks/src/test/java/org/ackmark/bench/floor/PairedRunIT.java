@@ -23,7 +23,7 @@ import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.run.DiskFolder;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.quorum.Quorum;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.ThreadKind;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;

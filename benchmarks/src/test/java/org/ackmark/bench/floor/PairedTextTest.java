@@ -10,7 +10,7 @@ import org.ackmark.bench.floor.Pairing.CommitParts;
 import org.ackmark.bench.floor.Pairing.Pair;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.ThreadKind;
 import org.ackmark.results.text.TableStyle;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;

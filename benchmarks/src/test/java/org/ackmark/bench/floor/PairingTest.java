@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 import org.ackmark.bench.floor.Pairing.CommitParts;
 import org.ackmark.bench.floor.Pairing.Pair;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.model.Quartiles;
 import org.junit.jupiter.api.Test;
 
 class PairingTest {

@@ -18,10 +18,10 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.SyncPath;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.machine.probe.ProbeResult;
-import org.ackmark.results.Latency;
-import org.ackmark.results.ProbePoint;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.ProbePoint;
 import org.ackmark.results.text.TableStyle;
-import org.ackmark.results.verdict.Gap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

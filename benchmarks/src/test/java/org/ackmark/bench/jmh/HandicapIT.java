@@ -16,9 +16,9 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.bench.subject.CopiedByte;
 import org.ackmark.bench.subject.Handicap;
-import org.ackmark.results.ThreadKind;
-import org.ackmark.results.json.PlainJson;
-import org.ackmark.results.latency.Timing;
+import org.ackmark.results.model.ThreadKind;
+import org.ackmark.results.store.json.PlainJson;
+import org.ackmark.results.store.latency.Timing;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

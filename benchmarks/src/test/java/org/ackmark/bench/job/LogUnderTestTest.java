@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.DirectoryTrees;
-import org.ackmark.results.compare.Outcome;
+import org.ackmark.results.judge.compare.Outcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -23,14 +23,14 @@ import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.bench.process.TestRepository;
 import org.ackmark.bench.process.Tool;
-import org.ackmark.results.ci.GateResult;
-import org.ackmark.results.compare.ChangeKind;
-import org.ackmark.results.compare.Comparison;
-import org.ackmark.results.compare.Design;
-import org.ackmark.results.compare.Outcome;
-import org.ackmark.results.compare.Rules;
-import org.ackmark.results.compare.Side;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.compare.ChangeKind;
+import org.ackmark.results.judge.compare.Comparison;
+import org.ackmark.results.judge.compare.Design;
+import org.ackmark.results.judge.compare.Outcome;
+import org.ackmark.results.judge.compare.Rules;
+import org.ackmark.results.judge.compare.Side;
+import org.ackmark.results.judge.gate.GateResult;
+import org.ackmark.results.judge.verdict.Verdict;
 
 /**
  * A repository with a bare origin, and its CI jobs, which run in this JVM. Git is real. The command

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import org.ackmark.results.ThreadKind;
-import org.ackmark.results.latency.LatencyHistogram;
-import org.ackmark.results.latency.Timing;
+import org.ackmark.results.model.ThreadKind;
+import org.ackmark.results.store.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.Timing;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;

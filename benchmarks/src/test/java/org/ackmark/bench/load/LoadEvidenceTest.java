@@ -8,9 +8,9 @@ import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.machine.limit.Samples;
 import org.ackmark.bench.objective.Slo;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Limit.Cause;
-import org.ackmark.results.summary.DiskUse;
+import org.ackmark.results.judge.summary.DiskUse;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Limit.Cause;
 import org.junit.jupiter.api.Test;
 
 /** The slower half waits for the device, the slowest 1 % in the queue, the slowest for a roll. */

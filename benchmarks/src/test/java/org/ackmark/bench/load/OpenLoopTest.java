@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.ThreadKind;
 import org.junit.jupiter.api.Test;
 
 class OpenLoopTest {

@@ -14,9 +14,9 @@ import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.BackgroundPlace;
-import org.ackmark.results.Observation;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.BackgroundPlace;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.ThreadKind;
 import org.junit.jupiter.api.Test;
 
 class PastTrialsTest {

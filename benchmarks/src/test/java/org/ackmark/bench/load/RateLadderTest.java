@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.LongPredicate;
-import org.ackmark.results.tradeoff.RoundRates;
+import org.ackmark.results.judge.tradeoff.RoundRates;
 import org.junit.jupiter.api.Test;
 
 class RateLadderTest {

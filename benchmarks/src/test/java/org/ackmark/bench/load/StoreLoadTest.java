@@ -10,7 +10,7 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
 import org.ackmark.bench.subject.OpenedLog;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.ThreadKind;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.PosixDisk;

@@ -3,8 +3,8 @@ package org.ackmark.bench.load;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.ackmark.results.Observation;
-import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.store.RunDirectory;
 
 /** Reads a stored load of one log at given rates. */
 public final class StoredLoad {

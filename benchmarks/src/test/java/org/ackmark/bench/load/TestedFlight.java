@@ -4,9 +4,9 @@ import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.TestTargets;
 import org.ackmark.bench.measure.WriterGroup;
-import org.ackmark.results.ThreadKind;
-import org.ackmark.results.latency.LatencyHistogram;
-import org.ackmark.results.latency.Timing;
+import org.ackmark.results.model.ThreadKind;
+import org.ackmark.results.store.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.Timing;
 import org.ackmark.wal.Wal;
 
 /** Records in flight on a log, and their times, without a trial around them. */

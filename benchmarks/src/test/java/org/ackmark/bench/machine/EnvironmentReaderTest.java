@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.results.environment.Device;
-import org.ackmark.results.environment.Environment;
-import org.ackmark.results.environment.Target;
+import org.ackmark.results.model.environment.Device;
+import org.ackmark.results.model.environment.Environment;
+import org.ackmark.results.model.environment.Target;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

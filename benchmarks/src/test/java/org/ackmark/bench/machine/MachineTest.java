@@ -11,10 +11,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.results.environment.Cgroup;
-import org.ackmark.results.environment.Environment;
-import org.ackmark.results.environment.NetworkInterface;
-import org.ackmark.results.environment.NetworkLink;
+import org.ackmark.results.model.environment.Cgroup;
+import org.ackmark.results.model.environment.Environment;
+import org.ackmark.results.model.environment.NetworkInterface;
+import org.ackmark.results.model.environment.NetworkLink;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.ackmark.results.Breakdown;
-import org.ackmark.results.FaultPhase;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Metric;
-import org.ackmark.results.Readings;
+import org.ackmark.results.model.Breakdown;
+import org.ackmark.results.model.FaultPhase;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Readings;
 import org.junit.jupiter.api.Test;
 
 class FaultMeterTest {

@@ -1,10 +1,10 @@
 package org.ackmark.bench.measure;
 
 import java.util.Map;
-import org.ackmark.results.Cost;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Metric;
-import org.ackmark.results.Readings;
+import org.ackmark.results.model.Cost;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Readings;
 
 /** Makes up costs for tests. */
 public final class SampleCosts {

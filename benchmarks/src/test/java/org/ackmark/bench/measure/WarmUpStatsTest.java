@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
-import org.ackmark.results.Cost;
-import org.ackmark.results.Limit;
+import org.ackmark.results.model.Cost;
+import org.ackmark.results.model.Limit;
 import org.junit.jupiter.api.Test;
 
 class WarmUpStatsTest {

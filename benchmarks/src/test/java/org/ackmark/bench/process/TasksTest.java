@@ -11,7 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.Reason;
+import org.ackmark.results.model.Reason;
 import org.junit.jupiter.api.Test;
 
 class TasksTest {

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.ackmark.bench.scenario.Bursts;
-import org.ackmark.results.Latency;
-import org.ackmark.results.watch.FileFamily;
-import org.ackmark.results.watch.FileFamily.Calls;
-import org.ackmark.results.watch.Shape;
+import org.ackmark.results.judge.watch.FileFamily;
+import org.ackmark.results.judge.watch.FileFamily.Calls;
+import org.ackmark.results.judge.watch.Shape;
+import org.ackmark.results.model.Latency;
 import org.junit.jupiter.api.Test;
 
 class FileShapeTest {

@@ -18,7 +18,7 @@ import org.ackmark.bench.input.Label;
 import org.ackmark.bench.replicas.spec.Fault;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.ThreadKind;
 import org.ackmark.wal.Preallocation;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.ackmark.bench.measure.WarmUp;
-import org.ackmark.results.Metric;
+import org.ackmark.results.model.Metric;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;

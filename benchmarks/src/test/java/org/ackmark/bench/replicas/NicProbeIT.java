@@ -19,7 +19,7 @@ import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
 import org.ackmark.quorum.tcp.TcpNetwork;
 import org.ackmark.quorum.tcp.TcpOptions;
-import org.ackmark.results.ProbePoint;
+import org.ackmark.results.model.ProbePoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

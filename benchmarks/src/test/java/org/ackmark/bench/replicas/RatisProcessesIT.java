@@ -20,7 +20,7 @@ import org.ackmark.quorum.check.RegisterChecker;
 import org.ackmark.quorum.check.Verdict;
 import org.ackmark.quorum.ratis.RatisReads;
 import org.ackmark.quorum.ratis.RatisSync;
-import org.ackmark.results.FaultPhase;
+import org.ackmark.results.model.FaultPhase;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalCounters;

@@ -6,9 +6,9 @@ import java.util.List;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.Floors;
-import org.ackmark.results.Observation;
-import org.ackmark.results.ProbePoint;
-import org.ackmark.results.Status;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.ProbePoint;
+import org.ackmark.results.model.Status;
 import org.junit.jupiter.api.Test;
 
 class DirectRefusedTest {

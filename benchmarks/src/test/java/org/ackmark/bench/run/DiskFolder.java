@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.SyncPath;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.verdict.Verdict;
 
 /** A folder on the disk that the build is on: the usual temporary folder may be in memory. */
 public final class DiskFolder implements AutoCloseable {

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.ackmark.bench.measure.SampleCosts;
 import org.ackmark.bench.profile.ProfileReader;
-import org.ackmark.results.Cost;
-import org.ackmark.results.Observation;
-import org.ackmark.results.answer.Finalists;
+import org.ackmark.results.judge.answer.Finalists;
+import org.ackmark.results.model.Cost;
+import org.ackmark.results.model.Observation;
 import org.junit.jupiter.api.Test;
 
 /** Three variants stand for foreign logs here, and {@code group} for Ackmark's own. */

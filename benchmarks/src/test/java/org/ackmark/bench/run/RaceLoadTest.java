@@ -11,7 +11,7 @@ import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.answer.ThirdPartyComparison;
+import org.ackmark.results.judge.answer.ThirdPartyComparison;
 import org.junit.jupiter.api.Test;
 
 class RaceLoadTest {

@@ -9,9 +9,9 @@ import java.util.Set;
 import org.ackmark.bench.measure.SampleCosts;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Status;
-import org.ackmark.results.answer.Finalists;
+import org.ackmark.results.judge.answer.Finalists;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Status;
 import org.junit.jupiter.api.Test;
 
 class RemainingBlocksTest {

@@ -19,11 +19,11 @@ import org.ackmark.bench.session.RecordedSession;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.session.RunConsole;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.results.Observation;
-import org.ackmark.results.RunStatus;
-import org.ackmark.results.Status;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.table.ResultTable;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.RunStatus;
+import org.ackmark.results.model.Status;
+import org.ackmark.results.show.table.ResultTable;
+import org.ackmark.results.store.RunDirectory;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 

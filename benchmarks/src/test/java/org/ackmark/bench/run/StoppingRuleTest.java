@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import org.ackmark.results.GateQuestion;
-import org.ackmark.results.Point;
-import org.ackmark.results.files.StoredRun;
+import org.ackmark.results.model.GateQuestion;
+import org.ackmark.results.model.Point;
+import org.ackmark.results.store.StoredRun;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -21,7 +21,7 @@ import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode.Scalar;
-import org.ackmark.results.BackgroundPlace;
+import org.ackmark.results.model.BackgroundPlace;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -22,7 +22,7 @@ import java.util.zip.ZipOutputStream;
 import org.ackmark.bench.process.OwnLogSource;
 import org.ackmark.bench.process.Plugin;
 import org.ackmark.bench.process.PluginLoader;
-import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.judge.crash.CrashedLog;
 import org.ackmark.wal.spi.ForeignLog;
 import org.ackmark.wal.spi.LogProvider;
 import org.junit.jupiter.api.BeforeAll;

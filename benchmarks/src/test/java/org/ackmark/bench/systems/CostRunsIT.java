@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.run.DiskFolder;
-import org.ackmark.results.systems.MeasuredSystems;
-import org.ackmark.results.systems.SettingCost;
+import org.ackmark.results.judge.systems.MeasuredSystems;
+import org.ackmark.results.judge.systems.SettingCost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

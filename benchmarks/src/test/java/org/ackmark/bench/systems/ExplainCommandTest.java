@@ -10,7 +10,7 @@ import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.cli.RecordedRun;
 import org.ackmark.bench.machine.EnvironmentReader;
 import org.ackmark.bench.machine.KernelFiles;
-import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.store.RunDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -12,7 +12,7 @@ import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlReader;
 import org.ackmark.bench.objective.Loss;
-import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.judge.crash.LossBound;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.ackmark.results.Guarantee;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.systems.MeasuredSystems;
-import org.ackmark.results.systems.RunLoss;
-import org.ackmark.results.systems.SettingLoss;
+import org.ackmark.results.judge.systems.MeasuredSystems;
+import org.ackmark.results.judge.systems.RunLoss;
+import org.ackmark.results.judge.systems.SettingLoss;
+import org.ackmark.results.model.Guarantee;
+import org.ackmark.results.store.RunDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

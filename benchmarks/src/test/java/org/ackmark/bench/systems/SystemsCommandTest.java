@@ -10,12 +10,12 @@ import java.time.Instant;
 import java.util.List;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.command.ExitCode;
-import org.ackmark.results.crash.CrashOutcome;
-import org.ackmark.results.systems.DocumentedLoss;
-import org.ackmark.results.systems.MeasuredSystems;
-import org.ackmark.results.systems.RunLoss;
-import org.ackmark.results.systems.SettingLoss;
-import org.ackmark.results.systems.Setup;
+import org.ackmark.results.judge.crash.CrashOutcome;
+import org.ackmark.results.judge.systems.DocumentedLoss;
+import org.ackmark.results.judge.systems.MeasuredSystems;
+import org.ackmark.results.judge.systems.RunLoss;
+import org.ackmark.results.judge.systems.SettingLoss;
+import org.ackmark.results.judge.systems.Setup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

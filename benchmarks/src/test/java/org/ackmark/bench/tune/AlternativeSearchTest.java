@@ -17,7 +17,7 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.subject.Sharding;
-import org.ackmark.results.Objective.Outcome;
+import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;

@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import org.ackmark.results.Guarantee;
-import org.ackmark.results.Latency;
-import org.ackmark.results.Limit;
-import org.ackmark.results.Limit.Cause;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Parameters;
-import org.ackmark.results.Point;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.Guarantee;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Limit.Cause;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Parameters;
+import org.ackmark.results.model.Point;
+import org.ackmark.results.model.ThreadKind;
 import org.junit.jupiter.api.Test;
 
 class BottleneckNotesTest {

@@ -15,8 +15,8 @@ import java.util.function.LongPredicate;
 import java.util.function.ToDoubleFunction;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.scenario.Scenario;
-import org.ackmark.results.Latency;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.store.latency.LatencyHistogram;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 

@@ -16,8 +16,8 @@ import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.objective.ZoneTerms;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Zones;
-import org.ackmark.results.Objective.Outcome;
-import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.judge.crash.LossBound;
+import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.wal.Level;
 import org.junit.jupiter.api.Test;
 

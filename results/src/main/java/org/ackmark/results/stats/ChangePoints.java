@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
-import org.ackmark.results.Checks;
+import org.ackmark.results.model.Checks;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**

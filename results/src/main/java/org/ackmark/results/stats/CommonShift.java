@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.model.Quartiles;
 
 /**
  * Takes out of each benchmark what moved its whole suite in the same run. On hosted runners that is

@@ -2,7 +2,7 @@ package org.ackmark.results.stats;
 
 import java.util.Comparator;
 import java.util.stream.IntStream;
-import org.ackmark.results.Checks;
+import org.ackmark.results.model.Checks;
 
 /**
  * Holm's correction for multiple testing. It adjusts p values so that the probability of at least

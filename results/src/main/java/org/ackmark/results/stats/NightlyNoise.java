@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.model.Quartiles;
 
 /**
  * The noise between the runs of one benchmark. Immutable.

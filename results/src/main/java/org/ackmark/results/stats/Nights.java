@@ -3,8 +3,8 @@ package org.ackmark.results.stats;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.ackmark.results.Checks;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.model.Checks;
+import org.ackmark.results.model.Quartiles;
 
 /**
  * The runs of one benchmark, and the level that the last one must keep. A <i>cost</i> is the

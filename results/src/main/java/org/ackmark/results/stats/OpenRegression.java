@@ -3,7 +3,7 @@ package org.ackmark.results.stats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.DoubleStream;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.model.Quartiles;
 import org.ackmark.results.stats.Standing.State;
 
 /**

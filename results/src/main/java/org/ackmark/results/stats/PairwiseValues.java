@@ -2,7 +2,7 @@ package org.ackmark.results.stats;
 
 import java.util.Arrays;
 import java.util.function.DoubleToLongFunction;
-import org.ackmark.results.Checks;
+import org.ackmark.results.model.Checks;
 
 /**
  * Computes order statistics over all pairs of sample values. Each pair contributes its average or

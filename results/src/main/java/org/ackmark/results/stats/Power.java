@@ -1,6 +1,6 @@
 package org.ackmark.results.stats;
 
-import org.ackmark.results.Checks;
+import org.ackmark.results.model.Checks;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**

@@ -1,7 +1,7 @@
 package org.ackmark.results.stats;
 
 import java.util.stream.DoubleStream;
-import org.ackmark.results.Checks;
+import org.ackmark.results.model.Checks;
 import org.apache.commons.statistics.inference.MannWhitneyUTest;
 import org.apache.commons.statistics.inference.PValueMethod;
 

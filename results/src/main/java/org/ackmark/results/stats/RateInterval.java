@@ -2,7 +2,7 @@ package org.ackmark.results.stats;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.Arrays;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.model.Quartiles;
 
 /** The 95 % confidence interval of a rate, from the rate's own measurements. Immutable. */
 public record RateInterval(@JsonIgnore double median, double low, double high, int measurements) {

@@ -1,7 +1,7 @@
 package org.ackmark.results.stats;
 
 import java.util.List;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.model.Quartiles;
 
 /**
  * Decides whether rows differ, for all commands. Of several ratios between equal rows, noise leads

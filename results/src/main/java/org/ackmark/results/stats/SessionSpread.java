@@ -1,6 +1,6 @@
 package org.ackmark.results.stats;
 
-import org.ackmark.results.Checks;
+import org.ackmark.results.model.Checks;
 
 /**
  * Compares two small sets of benchmark runs (sessions), a base and a candidate, with Student's t

@@ -1,6 +1,6 @@
 package org.ackmark.results.stats;
 
-import org.ackmark.results.Checks;
+import org.ackmark.results.model.Checks;
 
 /**
  * Computes the Hodges–Lehmann estimate of the centre of a sample, with a confidence interval. The

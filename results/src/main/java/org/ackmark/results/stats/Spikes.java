@@ -2,7 +2,7 @@ package org.ackmark.results.stats;
 
 import java.util.Arrays;
 import java.util.stream.IntStream;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.model.Quartiles;
 
 /**
  * Removes extreme values that last for only one or two runs, with a Hampel filter. One such value

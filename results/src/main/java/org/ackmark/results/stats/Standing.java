@@ -1,6 +1,6 @@
 package org.ackmark.results.stats;
 
-import org.ackmark.results.Labelled;
+import org.ackmark.results.model.Labelled;
 
 /**
  * What the nightly gate says of one benchmark in one run. Costs are those of {@link Nights}, and

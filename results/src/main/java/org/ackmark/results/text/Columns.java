@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.ackmark.results.model.Phrases;
 
 /**
  * Defines the columns of a table. The same definition serves the terminal, HTML, Markdown and CSV.

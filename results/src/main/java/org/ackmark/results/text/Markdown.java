@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.ackmark.results.model.Phrases;
 
 /** Renders a {@link Document} as GitHub Markdown, in which no text becomes markup or a link. */
 public final class Markdown {

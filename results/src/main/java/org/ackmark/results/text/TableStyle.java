@@ -1,7 +1,7 @@
 package org.ackmark.results.text;
 
 import java.util.List;
-import org.ackmark.results.Checks;
+import org.ackmark.results.model.Checks;
 
 /**
  * The capabilities of a terminal.

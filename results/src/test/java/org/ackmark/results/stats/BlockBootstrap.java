@@ -2,7 +2,7 @@ package org.ackmark.results.stats;
 
 import java.util.Arrays;
 import java.util.SplittableRandom;
-import org.ackmark.results.Checks;
+import org.ackmark.results.model.Checks;
 
 /**
  * An interval for {@link SignedRank#center} where neighbouring values depend on each other, as

@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.ackmark.results.Quartiles;
-import org.ackmark.results.files.RunDirectory;
-import org.ackmark.results.summary.Groups;
+import org.ackmark.results.model.Groups;
+import org.ackmark.results.model.Quartiles;
+import org.ackmark.results.store.RunDirectory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -17,10 +17,10 @@ import org.ackmark.bench.crash.driver.OperationHistory.Line;
 import org.ackmark.bench.crash.lab.Commit;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.bench.machine.trace.RecordedCalls;
-import org.ackmark.results.crash.Cause;
-import org.ackmark.results.crash.Diagnosis;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.bench.trace.RecordedCalls;
+import org.ackmark.results.judge.crash.Cause;
+import org.ackmark.results.judge.crash.Diagnosis;
 
 /**
  * Finds the cause of a failed crash test, such as a missing fsync. The analysis takes a few

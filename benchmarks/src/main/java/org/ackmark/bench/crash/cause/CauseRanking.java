@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.ackmark.bench.machine.trace.FileCall;
+import org.ackmark.bench.trace.FileCall;
 
 /**
  * Ranks the possible causes of a failed crash test. Not every lost write is a cause, because most

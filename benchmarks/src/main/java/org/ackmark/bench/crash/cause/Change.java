@@ -1,7 +1,7 @@
 package org.ackmark.bench.crash.cause;
 
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.bench.machine.trace.FileCall.Kind;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.bench.trace.FileCall.Kind;
 
 /**
  * The effect of one system call on a file's content, size or name.

@@ -2,8 +2,8 @@ package org.ackmark.bench.crash.cause;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.results.crash.Cause;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.results.judge.crash.Cause;
 
 /**
  * A possible cause of a failed crash test: a mistake by the tested program, such as renaming a file

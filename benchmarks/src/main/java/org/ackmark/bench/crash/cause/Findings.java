@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.ackmark.bench.crash.cause.Finding.Mistake;
 import org.ackmark.bench.crash.cause.MissingSync.Words;
 import org.ackmark.bench.crash.cause.Operations.Ack;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.bench.machine.trace.FileCall.Kind;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.bench.trace.FileCall.Kind;
 
 /**
  * Classifies the likely mistake, such as a missing sync, for each file that lost changes in a

@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.ackmark.bench.crash.cause.Operations.Ack;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.results.crash.Timeline;
-import org.ackmark.results.crash.Timeline.Event;
-import org.ackmark.results.crash.Timeline.Kind;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.results.judge.crash.Timeline;
+import org.ackmark.results.judge.crash.Timeline.Event;
+import org.ackmark.results.judge.crash.Timeline.Kind;
 
 /**
  * Selects the events to show in the timeline of a failed crash test: the system calls that caused

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.ackmark.bench.machine.device.Extent;
-import org.ackmark.bench.machine.trace.FileCall.Kind;
+import org.ackmark.bench.trace.FileCall.Kind;
 
 /**
  * Determines which unsynced file changes were lost in a crash. File contents cannot be compared,

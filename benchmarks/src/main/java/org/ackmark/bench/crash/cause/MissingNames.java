@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.ackmark.bench.machine.device.Extent;
-import org.ackmark.bench.machine.trace.FileCall;
+import org.ackmark.bench.trace.FileCall;
 import org.ackmark.results.stats.Bisection;
 
 /**

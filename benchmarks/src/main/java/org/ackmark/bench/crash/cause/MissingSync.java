@@ -5,8 +5,8 @@ import static org.ackmark.bench.crash.cause.Sentences.quoted;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.crash.cause.Operations.Ack;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.bench.machine.trace.FileCall.Kind;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.bench.trace.FileCall.Kind;
 
 /**
  * Builds the message that explains which sync a program omitted before acknowledging a write, and

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import org.ackmark.bench.machine.trace.FileCall;
+import org.ackmark.bench.trace.FileCall;
 
 /**
  * Tracks the file names in the test directory while traced system calls are replayed, and counts

@@ -12,7 +12,7 @@ import org.ackmark.bench.crash.driver.OperationHistory.Line;
 import org.ackmark.bench.crash.lab.Acknowledgement;
 import org.ackmark.bench.crash.lab.Commit;
 import org.ackmark.bench.crash.lab.StateVerdict;
-import org.ackmark.bench.machine.trace.FileCall;
+import org.ackmark.bench.trace.FileCall;
 import org.ackmark.results.stats.Bisection;
 
 /**

@@ -1,7 +1,7 @@
 package org.ackmark.bench.crash.cause;
 
 import org.ackmark.bench.crash.cause.Operations.Ack;
-import org.ackmark.bench.machine.trace.FileCall;
+import org.ackmark.bench.trace.FileCall;
 
 /** Formats system calls and file names for the messages that explain a failed crash test. */
 final class Sentences {

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.bench.machine.trace.FileCall.Kind;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.bench.trace.FileCall.Kind;
 
 /**
  * Indexes a program's traced sync calls. Under POSIX, syncing a file makes its content and size

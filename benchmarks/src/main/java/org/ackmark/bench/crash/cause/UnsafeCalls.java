@@ -8,7 +8,7 @@ import java.util.Set;
 import org.ackmark.bench.crash.cause.Finding.Mistake;
 import org.ackmark.bench.crash.cause.MissingSync.Words;
 import org.ackmark.bench.crash.cause.Operations.Ack;
-import org.ackmark.bench.machine.trace.FileCall.Kind;
+import org.ackmark.bench.trace.FileCall.Kind;
 
 /**
  * Searches the system calls that preceded a crash for patterns that are not crash-safe under POSIX,

@@ -14,8 +14,8 @@ import java.util.function.LongPredicate;
 import org.ackmark.bench.crash.cause.Finding.Mistake;
 import org.ackmark.bench.crash.cause.MissingSync.Words;
 import org.ackmark.bench.crash.cause.Operations.Ack;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.bench.machine.trace.FileCall.Kind;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.bench.trace.FileCall.Kind;
 
 /**
  * Explains the loss of an acknowledged operation that has no successful write in the system call

@@ -11,7 +11,7 @@ import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.trace.pause.CallGate;
 import org.ackmark.results.text.Shell;
 
 /**

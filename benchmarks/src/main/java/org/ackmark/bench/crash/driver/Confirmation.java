@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateVerdict;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.judge.verdict.Gap;
 import org.apache.commons.io.function.IOSupplier;
 
 /**

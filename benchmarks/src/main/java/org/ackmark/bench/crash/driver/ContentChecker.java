@@ -12,7 +12,7 @@ import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
-import org.ackmark.results.Guarantee;
+import org.ackmark.results.model.Guarantee;
 
 /**
  * Determines which operations survived a crash. Not thread-safe; single use.

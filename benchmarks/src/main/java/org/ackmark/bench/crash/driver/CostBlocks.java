@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.CommandName;
-import org.ackmark.results.Arm;
-import org.ackmark.results.Checks;
-import org.ackmark.results.Metric;
-import org.ackmark.results.Observation;
-import org.ackmark.results.ObservationBuilder;
-import org.ackmark.results.environment.Fingerprint;
-import org.ackmark.results.json.Redactor;
-import org.ackmark.results.verdict.CountedSyncs;
+import org.ackmark.results.judge.verdict.CountedSyncs;
+import org.ackmark.results.model.Arm;
+import org.ackmark.results.model.Checks;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.ObservationBuilder;
+import org.ackmark.results.model.environment.Fingerprint;
+import org.ackmark.results.store.json.Redactor;
 
 /**
  * Measures the cost of a driver's commits in blocks. Each observation has new files and a new

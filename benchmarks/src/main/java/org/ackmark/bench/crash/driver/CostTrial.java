@@ -13,9 +13,9 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.SyncCounter;
 import org.ackmark.bench.machine.WriteModes;
-import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.process.Tool;
+import org.ackmark.bench.trace.pause.CallGate;
 
 /**
  * Times the commits of a crash test driver in a real directory, without a crash. Latency is the

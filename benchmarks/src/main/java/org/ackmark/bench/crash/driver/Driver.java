@@ -12,13 +12,13 @@ import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.CommandName;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.process.Tasks.Action;
-import org.ackmark.results.Parameters;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.bench.trace.pause.CallGate;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.model.Parameters;
 
 /**
  * A user-supplied program that a crash test calls to set up, run and check the tested software.

@@ -1,7 +1,7 @@
 package org.ackmark.bench.crash.driver;
 
 import java.util.List;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /**
  * The exit code, output and duration of one invocation of a crash test driver. Immutable.

@@ -11,8 +11,8 @@ import java.util.function.ObjLongConsumer;
 import org.ackmark.bench.crash.lab.HangTimer;
 import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.ExitHook;
+import org.ackmark.bench.trace.pause.CallGate;
 
 /**
  * Invokes a crash test driver on one directory, as the configured user and in separate Linux

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.Quantity;
-import org.ackmark.results.Guarantee;
-import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.judge.crash.LossBound;
+import org.ackmark.results.model.Guarantee;
 
 /**
  * The durability guarantee that a tested program claims for acknowledged operations, as given with

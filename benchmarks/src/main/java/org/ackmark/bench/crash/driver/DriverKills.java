@@ -18,14 +18,14 @@ import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.WakeUpDelay;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.process.Tool;
 import org.ackmark.bench.process.ToolException;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.FailingState;
-import org.ackmark.results.crash.FailingStateBuilder;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.bench.trace.pause.CallGate;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.FailingState;
+import org.ackmark.results.judge.crash.FailingStateBuilder;
+import org.ackmark.results.judge.verdict.Gap;
 import org.apache.commons.io.function.IOSupplier;
 
 /**

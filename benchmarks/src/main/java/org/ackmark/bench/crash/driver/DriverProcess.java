@@ -13,8 +13,8 @@ import java.util.function.ObjLongConsumer;
 import org.ackmark.bench.crash.lab.HangTimer;
 import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.bench.input.Quantity;
-import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.AwakeClock;
+import org.ackmark.bench.trace.pause.CallGate;
 
 /**
  * An operating system process that executes one action of a crash test driver. Terminating the

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.trace.pause.CallGate;
 import org.ackmark.results.text.Shell;
 
 /**

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.bench.crash.step.Step;
 import org.ackmark.bench.crash.step.StepSample;
 import org.ackmark.bench.crash.step.Stepper;
-import org.ackmark.bench.machine.pause.CallGate;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.bench.trace.pause.CallGate;
+import org.ackmark.results.judge.verdict.Gap;
 
 /** Kills a driver after one step after another, each in a run of its own. Not thread-safe. */
 final class KillsBetweenSteps {

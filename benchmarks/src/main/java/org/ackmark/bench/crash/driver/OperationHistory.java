@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.ackmark.bench.crash.lab.Acknowledgement;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.latency.LatencyHistogram;
 import org.ackmark.results.stats.Bisection;
+import org.ackmark.results.store.latency.LatencyHistogram;
 
 /**
  * The operations of one crash test run, parsed from the driver's output. An acknowledgement is

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.ackmark.bench.machine.pause.CallGate;
-import org.ackmark.bench.machine.pause.PausedCall;
-import org.ackmark.bench.machine.pause.SystemCall;
+import org.ackmark.bench.trace.pause.CallGate;
+import org.ackmark.bench.trace.pause.PausedCall;
+import org.ackmark.bench.trace.pause.SystemCall;
 import org.apache.commons.io.function.IOFunction;
 
 /**

@@ -8,8 +8,8 @@ import org.ackmark.bench.crash.step.StepSample;
 import org.ackmark.bench.crash.step.Stepper;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.pause.CallGate;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.bench.trace.pause.CallGate;
+import org.ackmark.results.judge.verdict.Gap;
 
 /**
  * A driver that has run without a crash, and can now be run step by step. Thread-safe.

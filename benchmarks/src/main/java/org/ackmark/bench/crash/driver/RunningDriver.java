@@ -8,8 +8,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.AwakeClock;
+import org.ackmark.bench.trace.pause.CallGate;
 
 /**
  * A crash test driver that is executing its workload, from process start until it is killed. Not

@@ -3,15 +3,15 @@ package org.ackmark.bench.crash.driver;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.ackmark.results.Cost;
-import org.ackmark.results.Guarantee;
-import org.ackmark.results.Observation;
-import org.ackmark.results.ObservationBuilder;
-import org.ackmark.results.Parameters;
-import org.ackmark.results.Point;
-import org.ackmark.results.ThreadKind;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.model.Cost;
+import org.ackmark.results.model.Guarantee;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.ObservationBuilder;
+import org.ackmark.results.model.Parameters;
+import org.ackmark.results.model.Point;
+import org.ackmark.results.model.ThreadKind;
+import org.ackmark.results.store.latency.LatencyHistogram;
 
 /**
  * The operations that a driver acknowledged in a measured time, which runs from one acknowledgement

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.RunningProgram;
-import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.AwakeClock;
+import org.ackmark.bench.trace.pause.CallGate;
 
 /**
  * A crash test driver that runs its workload during disk fault injection, and is therefore allowed

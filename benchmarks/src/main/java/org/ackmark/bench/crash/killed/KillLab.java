@@ -25,10 +25,10 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.bench.process.Tasks;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashOutcome;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashOutcome;
+import org.ackmark.results.judge.crash.CrashRow;
+import org.ackmark.results.judge.verdict.Gap;
 
 /**
  * Tests process crashes by killing JVMs that write to logs. To save JVM start-up time, each JVM

@@ -8,8 +8,8 @@ import org.ackmark.bench.crash.lab.FailureGroups;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.Symptom;
 import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.model.Quantities;
 
 /**
  * The accumulated results of the process kill tests for one log variant or third-party log.

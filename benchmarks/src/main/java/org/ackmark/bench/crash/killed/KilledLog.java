@@ -23,8 +23,8 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.process.DirectoryTrees;
-import org.ackmark.results.ThreadKind;
-import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.model.ThreadKind;
 
 /**
  * Tracks which records a log has written, acknowledged and recovered while a crash test repeatedly

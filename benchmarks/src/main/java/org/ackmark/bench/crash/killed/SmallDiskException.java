@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.ackmark.bench.crash.killed.VictimRunner.LogFailedException;
 import org.ackmark.bench.input.Quantity;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.verdict.Gap;
 
 /**
  * Thrown if a log can't start on an empty disk, or fills it. This says nothing about its guarantee.

@@ -21,7 +21,7 @@ import org.ackmark.bench.crash.lab.ScriptedLog;
 import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.machine.StandardOutput;
 import org.ackmark.bench.process.Tasks;
-import org.ackmark.results.Reason;
+import org.ackmark.results.model.Reason;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;

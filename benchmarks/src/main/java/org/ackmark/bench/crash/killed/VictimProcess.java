@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.ackmark.bench.crash.lab.HangTimer;
-import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.JavaCommand;
+import org.ackmark.bench.trace.pause.CallGate;
 import org.ackmark.wal.thread.Joining;
 
 /**

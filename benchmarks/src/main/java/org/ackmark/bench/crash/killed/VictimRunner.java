@@ -12,9 +12,9 @@ import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RunningProgram;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.input.Quantity;
-import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.Tasks.Task;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.bench.trace.pause.CallGate;
+import org.ackmark.results.model.ThreadKind;
 
 /**
  * Starts child JVMs (victims) that write to a log while the caller injects a crash, such as a power

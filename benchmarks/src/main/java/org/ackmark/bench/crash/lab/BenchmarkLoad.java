@@ -18,7 +18,7 @@ import org.ackmark.bench.measure.ClosedLoop;
 import org.ackmark.bench.measure.CommitTarget;
 import org.ackmark.bench.measure.Load;
 import org.ackmark.bench.measure.WriterGroup;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.ThreadKind;
 import org.ackmark.wal.AckListener;
 import org.ackmark.wal.Wal;
 

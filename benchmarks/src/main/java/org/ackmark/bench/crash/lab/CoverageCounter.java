@@ -1,6 +1,6 @@
 package org.ackmark.bench.crash.lab;
 
-import org.ackmark.results.crash.Coverage;
+import org.ackmark.results.judge.crash.Coverage;
 
 /** Sums up the commits of one run. Thread-safe. */
 public final class CoverageCounter {

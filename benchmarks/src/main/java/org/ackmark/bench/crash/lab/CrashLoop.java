@@ -7,10 +7,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.process.Tasks.Task;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashRow;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.judge.verdict.Gap;
 
 /**
  * Crashes one subject in run after run. Repeats a run in which a delay decided a verdict, gives up

@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.ackmark.results.Observation;
-import org.ackmark.results.Parameters;
-import org.ackmark.results.Run;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashControl;
-import org.ackmark.results.crash.CrashResult;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.crash.FailingState;
-import org.ackmark.results.environment.Kernel;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashControl;
+import org.ackmark.results.judge.crash.CrashResult;
+import org.ackmark.results.judge.crash.CrashRow;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.judge.crash.FailingState;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Parameters;
+import org.ackmark.results.model.Run;
+import org.ackmark.results.model.environment.Kernel;
 
 /**
  * Collects crash test results and forwards progress messages. Each result is complete in itself, so

@@ -1,8 +1,8 @@
 package org.ackmark.bench.crash.lab;
 
 import java.util.Set;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashRow;
 import org.ackmark.wal.Variant;
 
 /**

@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
-import org.ackmark.results.crash.Coverage;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashOutcome;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.crash.Spread;
+import org.ackmark.results.judge.crash.Coverage;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashOutcome;
+import org.ackmark.results.judge.crash.CrashRow;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.judge.crash.Spread;
 
 /**
  * Aggregates crash test results for one combination of log, kind of crash and file system.

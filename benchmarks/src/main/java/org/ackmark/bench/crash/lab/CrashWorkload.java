@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.process.Tasks.Task;
-import org.ackmark.results.Reason;
+import org.ackmark.results.model.Reason;
 import org.ackmark.wal.Level;
 
 /**

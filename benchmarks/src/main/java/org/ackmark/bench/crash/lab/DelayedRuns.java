@@ -2,10 +2,10 @@ package org.ackmark.bench.crash.lab;
 
 import java.util.EnumSet;
 import java.util.Set;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashRow;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.judge.verdict.Gap;
 
 /**
  * Decides what becomes of the runs of one trial in which a delay decided a verdict. Such a run is

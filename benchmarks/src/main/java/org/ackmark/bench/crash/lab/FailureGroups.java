@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.ackmark.bench.input.TextFile;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.judge.crash.FailingState;
 
 /**
  * Sorts the failing states of third-party logs into groups. A state joins the known flaw that

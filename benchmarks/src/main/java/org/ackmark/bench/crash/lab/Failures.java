@@ -9,9 +9,9 @@ import java.util.Map;
 import org.ackmark.bench.crash.lab.FailureGroups.Group;
 import org.ackmark.bench.crash.lab.SavedState.Contents;
 import org.ackmark.bench.process.DirectoryTrees;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.FailingState;
-import org.ackmark.results.crash.FailingStateBuilder;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.FailingState;
+import org.ackmark.results.judge.crash.FailingStateBuilder;
 
 /**
  * Saves the files of the first few crashes in which a log violated its durability guarantee, for

@@ -2,7 +2,7 @@ package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
 import java.util.List;
-import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.judge.crash.CrashedLog;
 
 /**
  * A method of crash-testing logs or programs, such as killing the process or simulating power loss.

@@ -1,7 +1,7 @@
 package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.verdict.Gap;
 
 /** Thrown if an empty file system can't be made or mounted. Others can still be tested. */
 public final class NoFileSystemException extends IOException {

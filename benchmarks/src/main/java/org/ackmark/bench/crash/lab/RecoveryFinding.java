@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
-import org.ackmark.results.Reason;
+import org.ackmark.results.model.Reason;
 import org.apache.commons.io.function.IOFunction;
 
 /**

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.judge.crash.FailingState;
 import org.ackmark.results.text.Shell;
 import org.ackmark.wal.Variant;
 

@@ -1,8 +1,8 @@
 package org.ackmark.bench.crash.lab;
 
 import java.util.function.BooleanSupplier;
-import org.ackmark.results.crash.CrashOutcome;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.crash.CrashOutcome;
+import org.ackmark.results.judge.verdict.Gap;
 
 /**
  * Limits how long one log is crash-tested. Testing stops after a given number of distinct

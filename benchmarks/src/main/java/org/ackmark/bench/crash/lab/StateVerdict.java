@@ -1,8 +1,8 @@
 package org.ackmark.bench.crash.lab;
 
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.judge.crash.LossBound;
 
 /**
  * The result of a recovery, compared with what had been acknowledged before the crash. When a

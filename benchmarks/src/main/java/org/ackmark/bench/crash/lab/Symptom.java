@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
-import org.ackmark.results.json.Redactor;
+import org.ackmark.results.store.json.Redactor;
 
 /**
  * How one crash state of a third-party log failed, as a name such as {@code

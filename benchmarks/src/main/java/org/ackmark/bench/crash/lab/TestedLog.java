@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Logs;
-import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.judge.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;

@@ -1,7 +1,7 @@
 package org.ackmark.bench.crash.lab;
 
 import java.io.IOException;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.verdict.Gap;
 
 /** Thrown if a lab stops waiting for a program that does not hang. This allows no verdict. */
 public final class TooSlowException extends IOException {

@@ -17,8 +17,8 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemType;
 import org.ackmark.bench.machine.device.MemoryDevice;
 import org.ackmark.bench.machine.device.MountedFileSystem;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashControl;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashControl;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 

@@ -1,7 +1,7 @@
 package org.ackmark.bench.crash.power;
 
 import java.util.List;
-import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashClass;
 
 /**
  * One possible state of a block device after a crash. The state contains all writes recorded before

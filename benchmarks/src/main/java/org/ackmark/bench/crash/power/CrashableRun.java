@@ -9,11 +9,11 @@ import org.ackmark.bench.crash.driver.Confirmation;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.Symptom;
-import org.ackmark.bench.machine.trace.RecordedCalls;
-import org.ackmark.results.Reason;
-import org.ackmark.results.crash.Coverage;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.crash.Diagnosis;
+import org.ackmark.bench.trace.RecordedCalls;
+import org.ackmark.results.judge.crash.Coverage;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.judge.crash.Diagnosis;
+import org.ackmark.results.model.Reason;
 
 /**
  * A run of a log or program whose block I/O was recorded, so that a crash can be simulated before

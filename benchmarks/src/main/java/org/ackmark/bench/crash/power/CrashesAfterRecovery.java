@@ -10,10 +10,10 @@ import java.util.function.BooleanSupplier;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.crash.LossTable;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.show.crash.LossTable;
 
 /**
  * Lets a subject go on from the files that a crash has left, and crashes it again. This finds a log

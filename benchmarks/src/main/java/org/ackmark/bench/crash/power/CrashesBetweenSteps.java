@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.ackmark.bench.crash.driver.RehearsedDriver;
 import org.ackmark.bench.crash.lab.StateBudget;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Crashes a subject between its steps, in one run for each kind of {@link Writeback}.

@@ -1,7 +1,7 @@
 package org.ackmark.bench.crash.power;
 
 import java.io.IOException;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.verdict.Gap;
 
 /** Thrown if a program's check depends on files that no crash or fault of the test disk touches. */
 final class DataOutsideException extends IOException {

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.RunningProgram;
-import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.trace.pause.CallGate;
 
 /**
  * A disk fault (full disk, I/O error or stall) injected at one point of a test run. Not

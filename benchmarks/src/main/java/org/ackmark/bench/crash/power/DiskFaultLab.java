@@ -14,8 +14,8 @@ import org.ackmark.bench.crash.lab.Lab;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.machine.device.FileSystemLike;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashRow;
 
 /**
  * Tests logs and programs on a real file system that fills up, or whose device fails or stalls.

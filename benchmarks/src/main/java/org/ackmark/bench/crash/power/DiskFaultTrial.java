@@ -19,10 +19,10 @@ import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashRow;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Tests one log or program against one kind of disk fault on one file system. Each run injects one

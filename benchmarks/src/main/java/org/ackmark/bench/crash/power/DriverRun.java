@@ -19,10 +19,10 @@ import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.ReplayCommand;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.Quantity;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.bench.machine.trace.RecordedCalls;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.crash.Diagnosis;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.bench.trace.RecordedCalls;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.judge.crash.Diagnosis;
 
 /**
  * One recorded run of a crash test driver: its operations, system calls and block I/O trace.

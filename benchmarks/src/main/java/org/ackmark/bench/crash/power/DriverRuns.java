@@ -23,15 +23,15 @@ import org.ackmark.bench.crash.lab.WakeUpDelay;
 import org.ackmark.bench.crash.power.CrashState.Shape;
 import org.ackmark.bench.crash.step.StepSample;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.machine.pause.CallGate;
-import org.ackmark.bench.machine.trace.DirectoryListing;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.bench.machine.trace.RecordedCalls;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.process.Tasks.Task;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.text.Phrases;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.bench.trace.DirectoryListing;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.bench.trace.RecordedCalls;
+import org.ackmark.bench.trace.pause.CallGate;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.model.Phrases;
 
 /**
  * Records successive runs of a crash test driver. Each run starts from the files created by the

@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.lab.CrashTally;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashControl;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashControl;
+import org.ackmark.results.model.Quantities;
 
 /**
  * A control experiment that verifies that disk fault injection works. The experiment runs a

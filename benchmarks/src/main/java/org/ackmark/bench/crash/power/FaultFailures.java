@@ -9,9 +9,9 @@ import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateVerdict;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.Diagnosis;
-import org.ackmark.results.crash.FailingStateBuilder;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.Diagnosis;
+import org.ackmark.results.judge.crash.FailingStateBuilder;
 
 /**
  * Saves the disk state when a log or program violates its guarantee after an injected disk fault.

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.RunningProgram;
 import org.ackmark.bench.crash.power.DiskFault.Phase;
-import org.ackmark.bench.machine.pause.CallGate;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.bench.trace.pause.CallGate;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Injects a disk fault while a program runs, clears the fault, and lets the program continue for a

@@ -2,7 +2,7 @@ package org.ackmark.bench.crash.power;
 
 import java.util.SplittableRandom;
 import org.ackmark.bench.crash.power.Recording.Request;
-import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashClass;
 
 /**
  * Chooses a random point at which to inject a disk fault. The range of possible points comes from

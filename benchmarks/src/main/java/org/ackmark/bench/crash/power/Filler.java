@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.ackmark.bench.process.Tool;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /**
  * A file that takes the free space of the tested file system, so that writes fail with a real

@@ -5,8 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.bench.machine.trace.FileCall.Flag;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.bench.trace.FileCall.Flag;
 
 /**
  * Builds the crashes that only a device with FUA (force unit access) can leave. The two devices

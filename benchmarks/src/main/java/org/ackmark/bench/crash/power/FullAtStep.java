@@ -12,8 +12,8 @@ import org.ackmark.bench.crash.lab.RunningProgram;
 import org.ackmark.bench.crash.step.Step;
 import org.ackmark.bench.crash.step.StepSample;
 import org.ackmark.bench.crash.step.Stepper;
-import org.ackmark.bench.machine.pause.CallGate;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.bench.trace.pause.CallGate;
+import org.ackmark.results.judge.verdict.Gap;
 
 /**
  * An injected disk fault that fills the file system just before one step of a driver. Whatever the

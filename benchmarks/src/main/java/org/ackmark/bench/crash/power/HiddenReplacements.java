@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.machine.device.FileSystemType;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.results.text.Phrases;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.results.model.Phrases;
 
 /**
  * Finds files whose old content is replaced by unsynced data, by a rename or after a truncation. By

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.cause.Crash;
 import org.ackmark.bench.machine.device.FileSystemType;
-import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashClass;
 import org.apache.commons.io.function.IOFunction;
 
 /**

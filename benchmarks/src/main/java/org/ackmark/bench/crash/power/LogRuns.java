@@ -13,8 +13,8 @@ import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashedLog;
 import org.ackmark.wal.Guarantee;
 
 /**

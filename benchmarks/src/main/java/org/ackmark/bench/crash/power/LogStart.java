@@ -6,7 +6,7 @@ import org.ackmark.bench.crash.killed.VictimRunner.Load;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.bench.machine.trace.DirectoryListing;
+import org.ackmark.bench.trace.DirectoryListing;
 
 /**
  * The disk before a run of a log, and the records that it holds.

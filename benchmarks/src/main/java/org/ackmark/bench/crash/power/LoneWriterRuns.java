@@ -9,10 +9,10 @@ import org.ackmark.bench.crash.lab.Delays;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.step.StepSample;
-import org.ackmark.bench.machine.pause.CallGate;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.LossBound;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.bench.trace.pause.CallGate;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.LossBound;
+import org.ackmark.results.judge.verdict.Gap;
 
 /** The short runs of a log: one thread commits one record after another. */
 record LoneWriterRuns(LogStart start, int operations) implements ShortRuns {

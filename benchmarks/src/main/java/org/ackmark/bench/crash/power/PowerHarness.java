@@ -3,7 +3,7 @@ package org.ackmark.bench.crash.power;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.ackmark.bench.machine.device.FileSystemLike;
-import org.ackmark.bench.machine.trace.CallTracer;
+import org.ackmark.bench.trace.CallTracer;
 
 /**
  * The resources of a power loss test: the file system, the block I/O recorder, the system call

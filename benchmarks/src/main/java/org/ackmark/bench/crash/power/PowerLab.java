@@ -12,7 +12,7 @@ import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemLike;
-import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashClass;
 
 /**
  * Tests how logs recover from kernel crashes and power loss on a real file system, using a virtual

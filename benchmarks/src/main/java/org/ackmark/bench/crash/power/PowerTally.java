@@ -19,11 +19,11 @@ import org.ackmark.bench.crash.lab.FailureGroups.Group;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.Symptom;
-import org.ackmark.results.crash.Coverage;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashOutcome;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.judge.crash.Coverage;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashOutcome;
+import org.ackmark.results.judge.crash.CrashRow;
+import org.ackmark.results.judge.crash.CrashedLog;
 
 /**
  * Checks crash states of recorded runs, and counts them as kernel crashes and as power losses. Each

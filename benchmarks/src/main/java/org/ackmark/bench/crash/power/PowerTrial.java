@@ -21,10 +21,10 @@ import org.ackmark.bench.crash.power.CrashState.Shape;
 import org.ackmark.bench.crash.power.StateSelection.Chosen;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.process.Tasks.Task;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashOutcome;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashOutcome;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.judge.verdict.Gap;
 
 /**
  * Runs the power loss test for one log or program on one file system. Records several runs, and

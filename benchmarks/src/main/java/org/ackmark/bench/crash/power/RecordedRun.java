@@ -20,11 +20,11 @@ import org.ackmark.bench.crash.lab.Symptom;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.bench.crash.lab.WatchedRecovery;
-import org.ackmark.bench.machine.trace.RecordedCalls;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.crash.Coverage;
-import org.ackmark.results.crash.CrashedLog;
-import org.ackmark.results.crash.Diagnosis;
+import org.ackmark.bench.trace.RecordedCalls;
+import org.ackmark.results.judge.crash.Coverage;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.judge.crash.Diagnosis;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.wal.Guarantee;
 
 /**

@@ -11,9 +11,9 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.lab.WakeUpDelay;
 import org.ackmark.bench.machine.device.FuseBlockDevices;
 import org.ackmark.bench.machine.device.MountedFileSystem;
-import org.ackmark.bench.machine.pause.CallGate;
-import org.ackmark.bench.machine.trace.RecordedCalls;
 import org.ackmark.bench.process.Tasks;
+import org.ackmark.bench.trace.RecordedCalls;
+import org.ackmark.bench.trace.pause.CallGate;
 
 /**
  * Records the writes and flushes that other processes send to an emulated block device, and then

@@ -6,9 +6,9 @@ import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.machine.device.FileSystemType;
-import org.ackmark.results.ThreadKind;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.LossBound;
+import org.ackmark.results.model.ThreadKind;
 
 /** The runs in which the loads of the benchmarks drive a bare log, in the order of a test. */
 enum RunKind {

@@ -15,11 +15,11 @@ import org.ackmark.bench.crash.lab.FailureGroups.Group;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.machine.device.PagedImage;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.Diagnosis;
-import org.ackmark.results.crash.FailingState;
-import org.ackmark.results.crash.FailingStateBuilder;
-import org.ackmark.results.text.Phrases;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.Diagnosis;
+import org.ackmark.results.judge.crash.FailingState;
+import org.ackmark.results.judge.crash.FailingStateBuilder;
+import org.ackmark.results.model.Phrases;
 import org.ackmark.results.text.Shell;
 import org.ackmark.wal.Variant;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.crash.lab.RunningProgram;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /**
  * An injected disk fault that blocks all writes and flushes for a while, and then completes them.

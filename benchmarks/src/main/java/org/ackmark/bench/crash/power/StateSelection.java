@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
-import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashClass;
 
 /**
  * Selects which of the possible post-crash disk states of a recorded run to test. The selected

@@ -2,7 +2,7 @@ package org.ackmark.bench.crash.power;
 
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.verdict.Gap;
 
 /**
  * A recorded run in which the file system was synced between the steps of its subject. Immutable.

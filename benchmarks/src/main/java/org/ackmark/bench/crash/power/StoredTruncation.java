@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.results.crash.Cause;
-import org.ackmark.results.crash.Diagnosis;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.results.judge.crash.Cause;
+import org.ackmark.results.judge.crash.Diagnosis;
 
 /**
  * Replays a saved state of the shape {@code TRUNCATED}, which release 63a94d8b wrote. Its image is

@@ -8,8 +8,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.ackmark.bench.crash.killed.AcknowledgementTimes;
 import org.ackmark.bench.crash.killed.VictimRunner.Supervision;
-import org.ackmark.bench.machine.pause.CallGate;
 import org.ackmark.bench.process.Tasks.Task;
+import org.ackmark.bench.trace.pause.CallGate;
 
 /** What happens to the disk of a log while one run is recorded. */
 interface Surroundings {

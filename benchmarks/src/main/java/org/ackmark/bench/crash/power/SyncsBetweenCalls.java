@@ -12,7 +12,7 @@ import org.ackmark.bench.crash.step.Step;
 import org.ackmark.bench.crash.step.StepSample;
 import org.ackmark.bench.crash.step.Stepper;
 import org.ackmark.bench.machine.device.FileSystemType;
-import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.trace.pause.CallGate;
 
 /**
  * Pauses a log between some of its calls, and syncs the file system as another program might. A

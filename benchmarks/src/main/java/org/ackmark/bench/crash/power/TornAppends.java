@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.crash.step.Step;
 import org.ackmark.bench.machine.device.FileSystemType;
-import org.ackmark.bench.machine.pause.CallGate;
-import org.ackmark.bench.machine.trace.FileCall;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.bench.trace.pause.CallGate;
 
 /**
  * Crashes that leave a file ending within an appended record. A torn block write does not, because

@@ -12,11 +12,11 @@ import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.RunConsole;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.crash.CrashArchive;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashResult;
-import org.ackmark.results.crash.LogInRun;
+import org.ackmark.results.judge.crash.CrashArchive;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashResult;
+import org.ackmark.results.judge.crash.LogInRun;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Simulates power cuts for the log variants of a benchmark run, so that the report can show their

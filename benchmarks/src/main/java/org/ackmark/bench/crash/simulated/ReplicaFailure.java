@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.ackmark.quorum.Quorum;
-import org.ackmark.results.crash.ReplicaLoss.Fate;
+import org.ackmark.results.judge.crash.ReplicaLoss.Fate;
 
 /**
  * A scenario in which some replicas of a log lose power simultaneously. Determines from the quorum

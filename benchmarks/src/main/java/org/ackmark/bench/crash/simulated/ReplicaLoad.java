@@ -17,7 +17,7 @@ import org.ackmark.bench.crash.lab.NumberedRecord;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.quorum.Quorum;
-import org.ackmark.results.ThreadKind;
+import org.ackmark.results.model.ThreadKind;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.CrashClass;

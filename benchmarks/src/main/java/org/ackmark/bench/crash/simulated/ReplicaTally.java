@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.bench.crash.lab.CoverageCounter;
 import org.ackmark.quorum.Quorum;
-import org.ackmark.results.ThreadKind;
-import org.ackmark.results.crash.Coverage;
-import org.ackmark.results.crash.ReplicaLoss;
-import org.ackmark.results.crash.ReplicaLoss.Fate;
-import org.ackmark.results.crash.Spread;
+import org.ackmark.results.judge.crash.Coverage;
+import org.ackmark.results.judge.crash.ReplicaLoss;
+import org.ackmark.results.judge.crash.ReplicaLoss.Fate;
+import org.ackmark.results.judge.crash.Spread;
+import org.ackmark.results.model.ThreadKind;
 import org.ackmark.wal.WalOptions;
 
 /**

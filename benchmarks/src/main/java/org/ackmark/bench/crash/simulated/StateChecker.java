@@ -18,7 +18,7 @@ import org.ackmark.bench.crash.lab.ScriptedLog;
 import org.ackmark.bench.crash.lab.StateVerdict;
 import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
 import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.judge.crash.LossBound;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.Wal;
@@ -138,7 +138,7 @@ final class StateChecker {
     failures.add(
         new SavedState(subject, state.script(), neededLsn, verdict.text()),
         contents,
-        org.ackmark.results.crash.CrashClass.SIMULATED,
+        org.ackmark.results.judge.crash.CrashClass.SIMULATED,
         SimulatedLab.FILE_SYSTEM,
         verdict.found(),
         state.disk().toString());

@@ -6,7 +6,7 @@ import java.util.BitSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import org.ackmark.results.crash.StoreLoss.Failure;
+import org.ackmark.results.judge.crash.StoreLoss.Failure;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.Bytes;

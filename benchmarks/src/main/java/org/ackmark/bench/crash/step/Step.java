@@ -1,6 +1,6 @@
 package org.ackmark.bench.crash.step;
 
-import org.ackmark.bench.machine.pause.SystemCall;
+import org.ackmark.bench.trace.pause.SystemCall;
 
 /**
  * A system call that is about to change or sync a file. Immutable.

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.ackmark.bench.machine.pause.PausedCall;
-import org.ackmark.bench.machine.pause.SystemCall;
+import org.ackmark.bench.trace.pause.PausedCall;
+import org.ackmark.bench.trace.pause.SystemCall;
 
 /**
  * Decides whether a paused call is a {@link Step}. It never looks a name up on the test disk,

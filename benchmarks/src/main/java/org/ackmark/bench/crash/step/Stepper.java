@@ -3,9 +3,9 @@ package org.ackmark.bench.crash.step;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.ackmark.bench.machine.pause.CallGate;
-import org.ackmark.bench.machine.pause.PausedCall;
-import org.ackmark.bench.machine.pause.SystemCall;
+import org.ackmark.bench.trace.pause.CallGate;
+import org.ackmark.bench.trace.pause.PausedCall;
+import org.ackmark.bench.trace.pause.SystemCall;
 
 /** Pauses one run of a program before each {@link Step}, and calls an action. Thread-safe. */
 public final class Stepper implements AutoCloseable {

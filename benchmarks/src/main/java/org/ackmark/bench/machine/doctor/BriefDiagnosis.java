@@ -3,8 +3,8 @@ package org.ackmark.bench.machine.doctor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Finding.Severity;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Finding.Severity;
 import org.ackmark.results.text.Wrapping;
 
 /**

@@ -3,11 +3,11 @@ package org.ackmark.bench.machine.doctor;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.bench.process.TerminalWidth;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Finding.Severity;
-import org.ackmark.results.verdict.DurableSyncs;
-import org.ackmark.results.verdict.Evidence;
-import org.ackmark.results.verdict.Verdict;
+import org.ackmark.results.judge.verdict.DurableSyncs;
+import org.ackmark.results.judge.verdict.Evidence;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Finding.Severity;
 
 /**
  * The results of the {@code ackmark doctor} checks, which determine whether a machine is suitable

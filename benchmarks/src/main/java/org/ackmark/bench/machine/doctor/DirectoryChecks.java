@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.DirectoryException.Reason;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Checks that the benchmark directory is writable, has enough free space, and is not in use by

@@ -19,8 +19,8 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.SyncPath;
-import org.ackmark.results.Finding;
-import org.ackmark.results.environment.Environment;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.environment.Environment;
 
 /**
  * Checks whether a machine and a directory are suitable for benchmarking. The checks take a few

@@ -1,12 +1,12 @@
 package org.ackmark.bench.machine.doctor;
 
 import java.util.stream.Collectors;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Finding.Severity;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.Terms;
+import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Finding.Severity;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Terms;
 import org.ackmark.results.text.Wrapping;
-import org.ackmark.results.verdict.Verdict;
 
 /**
  * Formats the results of {@code ackmark doctor} for the terminal. Problems are listed first, and

@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.ackmark.bench.machine.SyncWitness;
-import org.ackmark.results.Finding;
-import org.ackmark.results.verdict.DurableSyncs;
-import org.ackmark.results.verdict.Gap;
+import org.ackmark.results.judge.verdict.DurableSyncs;
+import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.model.Finding;
 
 /**
  * Checks that syncs reach a durable device. The layers and the counters can each show that they do

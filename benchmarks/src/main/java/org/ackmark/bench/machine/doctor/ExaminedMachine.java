@@ -6,7 +6,7 @@ import org.ackmark.bench.machine.BlockDevice;
 import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.SyncPath;
-import org.ackmark.results.environment.Environment;
+import org.ackmark.results.model.environment.Environment;
 
 /**
  * The input to the {@code ackmark doctor} checks: machine details, directory details and I/O test

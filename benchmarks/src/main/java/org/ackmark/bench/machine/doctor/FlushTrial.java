@@ -14,7 +14,7 @@ import org.ackmark.bench.machine.SyncPath;
 import org.ackmark.bench.machine.SyncWitness;
 import org.ackmark.bench.machine.probe.Floor;
 import org.ackmark.bench.machine.probe.TrialFiles;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.LatencyHistogram;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 

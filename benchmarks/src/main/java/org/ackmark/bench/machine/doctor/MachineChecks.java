@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.limit.MachineUse;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Checks for CPU, kernel and JVM conditions that make benchmark results unstable or

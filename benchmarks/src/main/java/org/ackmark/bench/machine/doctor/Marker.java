@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.process.DirectoryTrees;
-import org.ackmark.results.files.DurableFile;
+import org.ackmark.results.store.DurableFile;
 
 /**
  * The marker file that identifies an Ackmark work directory and lists the subdirectories that are

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.IdleWatch;
-import org.ackmark.results.environment.NetworkInterface;
+import org.ackmark.results.model.environment.NetworkInterface;
 
 /** Notes what may affect replicas. Only a run knows its links, so it warns of those itself. */
 final class NetworkChecks {

@@ -1,7 +1,7 @@
 package org.ackmark.bench.machine.doctor;
 
-import org.ackmark.results.Finding;
-import org.ackmark.results.Finding.Severity;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Finding.Severity;
 
 /**
  * The result of one {@code ackmark doctor} check: severity, title, evidence and suggested fix.

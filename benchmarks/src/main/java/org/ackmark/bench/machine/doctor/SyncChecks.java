@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.ackmark.bench.machine.IdleWatch;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Quantities;
 
 /** Tests whether syncs take a plausible time, and whether other processes use the disk. */
 final class SyncChecks {

@@ -4,10 +4,10 @@ import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.ackmark.results.Limit;
-import org.ackmark.results.Limit.Cause;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.summary.Bottleneck;
+import org.ackmark.results.judge.summary.Bottleneck;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Limit.Cause;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Finds what interferes with a log's throughput from outside, and what causes its tail latency. Has

@@ -1,11 +1,11 @@
 package org.ackmark.bench.machine.limit;
 
 import java.util.Optional;
-import org.ackmark.results.Limit;
-import org.ackmark.results.Limit.Cause;
-import org.ackmark.results.Quantities;
-import org.ackmark.results.summary.Bottleneck;
-import org.ackmark.results.summary.DiskUse;
+import org.ackmark.results.judge.summary.Bottleneck;
+import org.ackmark.results.judge.summary.DiskUse;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Limit.Cause;
+import org.ackmark.results.model.Quantities;
 
 /**
  * Diagnoses why the disk is a log's bottleneck: a throttle, other writers, or its own speed. Has no

@@ -1,6 +1,6 @@
 package org.ackmark.bench.machine.limit;
 
-import org.ackmark.results.summary.DiskUse;
+import org.ackmark.results.judge.summary.DiskUse;
 
 /**
  * The I/O load that a write-ahead log put on its disk during a measurement. Immutable.

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.ackmark.bench.machine.WriteCaps;
-import org.ackmark.results.Cost;
-import org.ackmark.results.Limit;
+import org.ackmark.results.model.Cost;
+import org.ackmark.results.model.Limit;
 
 /**
  * The CPU usage, disk usage and pauses observed during a measurement. Immutable.

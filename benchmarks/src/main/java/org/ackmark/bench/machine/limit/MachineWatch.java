@@ -15,7 +15,7 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.machine.WriteCaps;
-import org.ackmark.results.Quartiles;
+import org.ackmark.results.model.Quartiles;
 import org.ackmark.wal.io.PosixDisk;
 
 /**

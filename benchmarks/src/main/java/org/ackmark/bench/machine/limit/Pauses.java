@@ -1,6 +1,6 @@
 package org.ackmark.bench.machine.limit;
 
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /**
  * The count, total duration and maximum duration of one type of process pause, such as garbage

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 
 /**
  * The slowest commits of a load test, counted by cause of delay. Immutable.

@@ -1,6 +1,7 @@
 /**
  * Finds what interferes with a benchmark from outside, and what its slowest commits waited for.
- * Which of its own resources limits a log, {@link org.ackmark.results.summary.Bottleneck} decides.
+ * Which of its own resources limits a log, {@link org.ackmark.results.judge.summary.Bottleneck}
+ * decides.
  *
  * <pre>
  * MachineWatch (pauses, kernel counters) ──▶ MachineUse ──┐

@@ -2,7 +2,7 @@ package org.ackmark.bench.machine.probe;
 
 import java.io.IOException;
 import java.util.List;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.LatencyHistogram;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;

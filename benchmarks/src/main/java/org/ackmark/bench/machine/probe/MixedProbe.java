@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Function;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.process.Closing;
-import org.ackmark.results.Latency;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.store.latency.LatencyHistogram;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.results.Latency;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.model.Latency;
+import org.ackmark.results.store.latency.LatencyHistogram;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
-import org.ackmark.results.ProbePoint;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.model.ProbePoint;
+import org.ackmark.results.store.latency.LatencyHistogram;
 import org.ackmark.wal.io.InvalidArgumentException;
 import org.ackmark.wal.io.LogFile;
 

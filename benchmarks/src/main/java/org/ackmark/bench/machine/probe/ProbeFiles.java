@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.ackmark.bench.machine.PageCache;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
-import org.ackmark.results.Reason;
+import org.ackmark.results.model.Reason;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.LogFile;

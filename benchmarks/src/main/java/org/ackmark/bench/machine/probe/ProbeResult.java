@@ -3,7 +3,7 @@ package org.ackmark.bench.machine.probe;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import org.ackmark.results.ProbePoint;
+import org.ackmark.results.model.ProbePoint;
 
 /**
  * The raw write latency and throughput that the disk probe measured for each configuration.

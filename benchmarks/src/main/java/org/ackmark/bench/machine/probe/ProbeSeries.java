@@ -4,9 +4,9 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
-import org.ackmark.results.ProbePoint;
-import org.ackmark.results.latency.LatencyHistogram;
-import org.ackmark.results.latency.PackedHistogram;
+import org.ackmark.results.model.ProbePoint;
+import org.ackmark.results.store.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.PackedHistogram;
 
 /**
  * The results of a long-running disk probe ({@link SustainedProbe}) as a time series. Immutable.

@@ -3,7 +3,7 @@ package org.ackmark.bench.machine.probe;
 import java.io.Closeable;
 import java.io.IOException;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.LatencyHistogram;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.InvalidArgumentException;
 import org.ackmark.wal.io.LogFile;

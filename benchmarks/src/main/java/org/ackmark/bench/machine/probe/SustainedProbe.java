@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
-import org.ackmark.results.latency.PackedHistogram;
+import org.ackmark.results.store.latency.PackedHistogram;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.PosixDisk;
 

@@ -8,7 +8,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ackmark.bench.process.Tasks;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.LatencyHistogram;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.thread.Joining;
 import org.ackmark.wal.thread.Uninterrupted;

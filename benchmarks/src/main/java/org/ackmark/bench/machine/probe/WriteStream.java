@@ -4,7 +4,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import org.ackmark.bench.machine.probe.ProbeMethod.Layout;
 import org.ackmark.bench.scenario.Bursts;
 import org.ackmark.bench.scenario.SizeMix;
-import org.ackmark.results.watch.FileFamily.Blocks;
+import org.ackmark.results.judge.watch.FileFamily.Blocks;
 import org.ackmark.wal.io.FileMethod;
 
 /**

@@ -6,7 +6,7 @@ import org.ackmark.quorum.net.Codec;
 import org.ackmark.quorum.net.Message;
 import org.ackmark.quorum.net.WireIn;
 import org.ackmark.quorum.net.WireOut;
-import org.ackmark.results.json.PlainJson;
+import org.ackmark.results.store.json.PlainJson;
 import org.apache.commons.lang3.StringUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;

@@ -6,7 +6,7 @@ import java.util.List;
 import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.machine.ThreadTime;
 import org.ackmark.quorum.net.Message;
-import org.ackmark.results.Finding;
+import org.ackmark.results.model.Finding;
 import org.ackmark.wal.WalCounters;
 
 /**

@@ -8,9 +8,9 @@ import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.doctor.Doctor;
 import org.ackmark.bench.machine.probe.Floor;
 import org.ackmark.bench.process.DirectoryTrees;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Reason;
-import org.ackmark.results.json.Redactor;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Reason;
+import org.ackmark.results.store.json.Redactor;
 import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 

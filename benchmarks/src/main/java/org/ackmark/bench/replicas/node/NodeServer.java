@@ -29,9 +29,9 @@ import org.ackmark.quorum.tcp.Incidents;
 import org.ackmark.quorum.tcp.Secret;
 import org.ackmark.quorum.tcp.TcpNetwork;
 import org.ackmark.quorum.tcp.TcpOptions;
-import org.ackmark.results.environment.Environment;
-import org.ackmark.results.json.JsonText;
-import org.ackmark.results.json.Redactor;
+import org.ackmark.results.model.environment.Environment;
+import org.ackmark.results.store.json.JsonText;
+import org.ackmark.results.store.json.Redactor;
 import org.ackmark.wal.io.PosixDisk;
 
 /**

@@ -2,7 +2,7 @@ package org.ackmark.bench.replicas.node;
 
 import java.io.IOException;
 import org.ackmark.bench.machine.probe.Floor;
-import org.ackmark.results.latency.LatencyHistogram;
+import org.ackmark.results.store.latency.LatencyHistogram;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.FileMethod;
 

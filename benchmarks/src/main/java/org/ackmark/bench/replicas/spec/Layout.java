@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.ackmark.results.Zoning;
+import org.ackmark.results.model.Zoning;
 
 /**
  * The placement of replicas in availability zones for one measurement, including the leader's zone

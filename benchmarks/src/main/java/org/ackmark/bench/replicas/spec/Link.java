@@ -2,7 +2,7 @@ package org.ackmark.bench.replicas.spec;
 
 import java.util.Map;
 import org.ackmark.bench.input.Quantity;
-import org.ackmark.results.Links;
+import org.ackmark.results.model.Links;
 
 /**
  * The network conditions imposed between replicas: bandwidth limit, delay, message loss and zones.

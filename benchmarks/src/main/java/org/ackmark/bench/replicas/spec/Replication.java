@@ -12,7 +12,7 @@ import org.ackmark.bench.input.Label;
 import org.ackmark.quorum.Quorum;
 import org.ackmark.quorum.ratis.RatisReads;
 import org.ackmark.quorum.ratis.RatisSync;
-import org.ackmark.results.Zoning;
+import org.ackmark.results.model.Zoning;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
@@ -363,7 +363,7 @@ public record Replication(
   /** Returns the components under the names that results use. */
   public Map<String, Object> parameters() {
     Map<String, Object> parameters =
-        new org.ackmark.results.Replication(
+        new org.ackmark.results.model.Replication(
                 protocol.label(),
                 quorum.n(),
                 quorum.r(),
@@ -374,16 +374,16 @@ public record Replication(
     parameters.putAll(link.parameters());
     zoning().ifPresent(zones -> parameters.putAll(zones.parameters()));
     if (ratis != null) {
-      parameters.put(org.ackmark.results.Replication.SYNC, Label.of(ratis.sync()));
+      parameters.put(org.ackmark.results.model.Replication.SYNC, Label.of(ratis.sync()));
       if (!ratis.linearizable()) {
-        parameters.put(org.ackmark.results.Replication.READS, Label.of(ratis.reads()));
+        parameters.put(org.ackmark.results.model.Replication.READS, Label.of(ratis.reads()));
       }
     }
     if (hedge != null) {
-      parameters.put(org.ackmark.results.Replication.HEDGING, hedge.label());
+      parameters.put(org.ackmark.results.model.Replication.HEDGING, hedge.label());
     }
     if (fault != Fault.NONE) {
-      parameters.put(org.ackmark.results.Fault.PARAMETER, fault.label());
+      parameters.put(org.ackmark.results.model.Fault.PARAMETER, fault.label());
     }
     return parameters;
   }

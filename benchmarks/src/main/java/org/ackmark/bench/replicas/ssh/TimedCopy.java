@@ -3,7 +3,7 @@ package org.ackmark.bench.replicas.ssh;
 import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.results.Quantities;
+import org.ackmark.results.model.Quantities;
 import org.apache.commons.io.output.ProxyOutputStream;
 
 /**

@@ -16,11 +16,11 @@ import org.ackmark.bench.crash.lab.Acknowledgement;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
 import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.StateVerdict;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.bench.machine.trace.FileCall.Flag;
-import org.ackmark.bench.machine.trace.FileCall.Kind;
-import org.ackmark.bench.machine.trace.RecordedCalls;
-import org.ackmark.results.crash.Diagnosis;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.bench.trace.FileCall.Flag;
+import org.ackmark.bench.trace.FileCall.Kind;
+import org.ackmark.bench.trace.RecordedCalls;
+import org.ackmark.results.judge.crash.Diagnosis;
 import org.apache.commons.io.function.IOFunction;
 
 /** A made-up run: its calls one after another, and the files that its crashes leave. */

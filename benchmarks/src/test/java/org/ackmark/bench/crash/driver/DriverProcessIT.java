@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.ackmark.bench.crash.lab.TooSlowException;
-import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.trace.pause.CallGate;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

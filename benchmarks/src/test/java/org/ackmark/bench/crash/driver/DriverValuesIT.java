@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import org.ackmark.bench.machine.Compression;
-import org.ackmark.bench.machine.pause.CallGate;
+import org.ackmark.bench.trace.pause.CallGate;
 import org.ackmark.results.text.Shell;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -23,7 +23,7 @@ import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.process.OwnLogSource;
 import org.ackmark.bench.process.Plugin;
-import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.judge.crash.CrashOutcome;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;

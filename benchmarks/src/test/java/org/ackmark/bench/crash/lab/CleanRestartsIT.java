@@ -11,7 +11,7 @@ import java.util.Map;
 import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.process.OwnLogSource;
 import org.ackmark.bench.process.Plugin;
-import org.ackmark.results.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashClass;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

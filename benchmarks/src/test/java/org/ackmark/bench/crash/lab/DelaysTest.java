@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.ackmark.bench.crash.lab.StateVerdict.LostRecords;
-import org.ackmark.results.Guarantee;
-import org.ackmark.results.crash.CrashClass;
-import org.ackmark.results.crash.CrashOutcome;
-import org.ackmark.results.crash.CrashRow;
-import org.ackmark.results.crash.CrashVerdict;
-import org.ackmark.results.crash.CrashedLog;
+import org.ackmark.results.judge.crash.CrashClass;
+import org.ackmark.results.judge.crash.CrashOutcome;
+import org.ackmark.results.judge.crash.CrashRow;
+import org.ackmark.results.judge.crash.CrashVerdict;
+import org.ackmark.results.judge.crash.CrashedLog;
+import org.ackmark.results.model.Guarantee;
 import org.junit.jupiter.api.Test;
 
 class DelaysTest {

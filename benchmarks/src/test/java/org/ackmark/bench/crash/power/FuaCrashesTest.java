@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.ackmark.bench.machine.device.PagedImage;
-import org.ackmark.bench.machine.trace.FileCall;
-import org.ackmark.bench.machine.trace.FileCall.Flag;
+import org.ackmark.bench.trace.FileCall;
+import org.ackmark.bench.trace.FileCall.Flag;
 import org.junit.jupiter.api.Test;
 
 class FuaCrashesTest {

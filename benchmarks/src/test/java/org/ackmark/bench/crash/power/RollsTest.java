@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.crash.lab.RecordScript;
-import org.ackmark.results.crash.LossBound;
+import org.ackmark.results.judge.crash.LossBound;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -13,7 +13,7 @@ import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.driver.DriverGuarantee;
 import org.ackmark.bench.crash.lab.CrashNotes;
 import org.ackmark.bench.crash.lab.StateBudget;
-import org.ackmark.results.crash.CrashVerdict;
+import org.ackmark.results.judge.crash.CrashVerdict;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

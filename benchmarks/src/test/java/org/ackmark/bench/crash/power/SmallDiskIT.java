@@ -16,7 +16,7 @@ import org.ackmark.bench.machine.device.LabRequirements;
 import org.ackmark.bench.process.ClassPath;
 import org.ackmark.bench.process.OwnLogSource;
 import org.ackmark.bench.process.Plugin;
-import org.ackmark.results.crash.CrashRow;
+import org.ackmark.results.judge.crash.CrashRow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -12,7 +12,7 @@ import javax.tools.ToolProvider;
 import org.ackmark.bench.process.Tool;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.crash.StoreLoss;
+import org.ackmark.results.judge.crash.StoreLoss;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.crash.lab.CrashTally;
 import org.ackmark.bench.crash.lab.Failures;
 import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.results.crash.FailingState;
+import org.ackmark.results.judge.crash.FailingState;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.CrashClass;

@@ -10,7 +10,7 @@ import org.ackmark.bench.crash.lab.Failures;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.ScriptedLog;
 import org.ackmark.bench.crash.lab.TestedLog;
-import org.ackmark.results.crash.CrashOutcome;
+import org.ackmark.results.judge.crash.CrashOutcome;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.sim.SimDisk;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import org.ackmark.bench.machine.pause.SystemCall;
+import org.ackmark.bench.trace.pause.SystemCall;
 import org.junit.jupiter.api.Test;
 
 class StepSampleTest {

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Finding.Severity;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Finding.Severity;
 import org.junit.jupiter.api.Test;
 
 class BriefDiagnosisTest {

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Finding.Severity;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Finding.Severity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

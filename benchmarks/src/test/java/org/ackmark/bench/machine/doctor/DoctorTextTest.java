@@ -3,8 +3,8 @@ package org.ackmark.bench.machine.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import org.ackmark.results.Finding;
-import org.ackmark.results.Finding.Severity;
+import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Finding.Severity;
 import org.junit.jupiter.api.Test;
 
 class DoctorTextTest {

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import org.ackmark.bench.machine.WriteCaps;
-import org.ackmark.results.Limit;
-import org.ackmark.results.Limit.Cause;
-import org.ackmark.results.summary.Bottleneck;
-import org.ackmark.results.summary.DiskUse;
+import org.ackmark.results.judge.summary.Bottleneck;
+import org.ackmark.results.judge.summary.DiskUse;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Limit.Cause;
 import org.junit.jupiter.api.Test;
 
 /** Each test changes one thing about an undisturbed log that makes 4,000 syncs a second. */

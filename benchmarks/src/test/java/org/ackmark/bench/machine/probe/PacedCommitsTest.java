@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.ackmark.results.watch.FileFamily.Blocks;
+import org.ackmark.results.judge.watch.FileFamily.Blocks;
 import org.ackmark.wal.io.PosixDisk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.results.ProbePoint;
+import org.ackmark.results.model.ProbePoint;
 import org.ackmark.wal.io.LogFile;
 import org.ackmark.wal.io.PosixDisk;
 import org.junit.jupiter.api.AfterEach;

@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.cli.Program;
 import org.ackmark.bench.run.DiskFolder;
-import org.ackmark.results.HostUse;
-import org.ackmark.results.Observation;
-import org.ackmark.results.environment.HostLink;
-import org.ackmark.results.files.RunDirectory;
+import org.ackmark.results.model.HostUse;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.environment.HostLink;
+import org.ackmark.results.store.RunDirectory;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code --ssh} with a real sshd, on the hosts of {@code benchmarks/rigs/three-hosts}. */

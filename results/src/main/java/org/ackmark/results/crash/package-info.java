@@ -1,8 +1,0 @@
-/**
- * The results of crash tests: the content of {@code crash.json}.
- *
- * <p>There is one row per log, kind of crash and file system. Its verdict compares the measured
- * data loss with the log's guarantee. A row has a verdict only if its control tests (cases with a
- * known result) passed.
- */
-package org.ackmark.results.crash;

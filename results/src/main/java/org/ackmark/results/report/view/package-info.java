@@ -1,5 +1,0 @@
-/**
- * Reads the files of a benchmark run into the immutable model from which the HTML report is
- * rendered.
- */
-package org.ackmark.results.report.view;

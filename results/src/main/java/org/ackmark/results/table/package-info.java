@@ -1,5 +1,0 @@
-/**
- * Renders the measurements of one run as tables for a terminal. Each table is self-explanatory and
- * readable without colour.
- */
-package org.ackmark.results.table;

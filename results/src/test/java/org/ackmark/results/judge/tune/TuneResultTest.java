@@ -1,0 +1,33 @@
+package org.ackmark.results.judge.tune;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.Map;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.store.RunDirectory;
+import org.ackmark.results.store.json.Redactor;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TuneResultTest {
+  @ParameterizedTest
+  @CsvSource({"9000000, MET, Use", "11000000, INCONCLUSIVE, Inconclusive"})
+  void shouldNotRepeatAStoredRecommendationWhosePlanMissesTheObjective(
+      long planNs, Outcome outcome, String word, @TempDir Path folder) {
+    RunDirectory recorded = RunDirectory.open(Path.of("recorded/tune"));
+    RunDirectory copy = RunDirectory.createAt(folder.resolve("run"), Redactor.none());
+    TuneResult.read(recorded)
+        .orElseThrow()
+        .withBounds("p95<10ms")
+        .withPlanNs(Map.of("p95", planNs))
+        .write(copy);
+
+    TuneResult read = TuneResult.read(copy).orElseThrow();
+
+    assertEquals(outcome, read.outcome());
+    assertTrue(new TuneWords(read).answer().startsWith(word));
+  }
+}
