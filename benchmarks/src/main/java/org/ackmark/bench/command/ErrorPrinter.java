@@ -27,6 +27,12 @@ record ErrorPrinter(Terminal terminal)
   }
 
   static String sentence(ParameterException e) {
+    // The argument of an unknown command may have been taken for a command.
+    CommandLine parent = e.getCommandLine().getParent();
+    if (parent != null && !parent.getUnmatchedArguments().isEmpty()) {
+      return new UnknownWord(parent.getCommandSpec())
+          .sentence(parent.getUnmatchedArguments().getFirst());
+    }
     // The value of an unknown option may have failed first, as a parameter.
     Optional<String> unknown =
         e instanceof UnmatchedArgumentException unmatched

@@ -37,6 +37,7 @@ class GuessesTest {
         "-l                                   | did you mean 'ackmark jmh -l'?",
         "bench                                | did you mean 'run'?",
         "calibrate --dir d                    | did you mean 'gate --margin PERCENT'?",
+        "calibrate gate                       | did you mean 'gate --margin PERCENT'?",
         "gate run --calibration saved.json    | did you mean '--margin'?",
         "LogBenchmark.commit                  | did you mean 'jmh LogBenchmark.commit'?",
         "load --duration 9s                   | did you mean '--time'?",

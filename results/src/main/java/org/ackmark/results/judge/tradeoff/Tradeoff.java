@@ -3,6 +3,7 @@ package org.ackmark.results.judge.tradeoff;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collection;
@@ -46,6 +47,9 @@ import org.ackmark.results.stats.RateInterval;
  *     such rates do not last on this disk
  */
 @RecordBuilder
+@JsonPropertyOrder( // else the methods come in the order of reflection, which varies by JVM
+    value = {"name", "point", "arm", "operationsPerSecond", "clientP99Ns", "status"},
+    alphabetic = true)
 public record Tradeoff(
     String name,
     @JsonIgnore String title,
