@@ -16,8 +16,8 @@ public record Margin(double percent, String source) {
   public static final Margin DEFAULT = new Margin(10, "default");
 
   static final String WHY_BLIND =
-      "the CSV's six decimals are too few for a verdict: run JMH with -tu ns or -rf json, and give a"
-          + " baseline a new --name";
+      "the CSV's six decimals are too few for a verdict: run JMH with -tu ns or -rf json, and give"
+          + " a baseline a new --name";
 
   private static final String ROUNDED = "widened for rounding";
 

@@ -36,9 +36,13 @@ class RunUpgradeTest {
   @TempDir private Path folder;
 
   static List<Path> runs() throws IOException {
-    try (Stream<Path> files =
-        Stream.concat(Files.walk(RELEASED), Files.walk(Path.of("recorded")))) {
-      return files.filter(it -> it.endsWith("run.json")).map(Path::getParent).sorted().toList();
+    try (Stream<Path> released = Files.walk(RELEASED);
+        Stream<Path> recorded = Files.walk(Path.of("recorded"))) {
+      return Stream.concat(released, recorded)
+          .filter(it -> it.endsWith("run.json"))
+          .map(Path::getParent)
+          .sorted()
+          .toList();
     }
   }
 
