@@ -12,6 +12,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.session.PrivateOptions;
 import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.results.judge.tune.TuneResult;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Reason;
 import org.ackmark.results.model.ResultsException;
@@ -229,7 +230,7 @@ public abstract class RecordingCommand extends ResultCommand {
    */
   protected final String stored(Path results, List<Observation> observations) {
     Document text =
-        observations.isEmpty()
+        observations.isEmpty() && !RunDirectory.open(results).exists(TuneResult.FILE)
             ? new Document().paragraph("Nothing was measured.")
             : Printout.read(results, verbose).document();
     return text.render(terminal.style());

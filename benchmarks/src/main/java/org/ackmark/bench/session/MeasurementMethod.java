@@ -31,7 +31,7 @@ public enum MeasurementMethod {
   SHARED_JVM(26, 34),
 
   /** Several builds run side by side, in alternating time slices. */
-  INTERLEAVED(27, 35),
+  INTERLEAVED(40, 41),
 
   /** Records are sent on a schedule, by {@code load}. */
   OPEN_LOOP(39, 39),

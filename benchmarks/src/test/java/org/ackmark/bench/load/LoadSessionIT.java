@@ -27,7 +27,6 @@ import org.ackmark.bench.session.RunConsole;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
-import org.ackmark.results.judge.answer.LoadAnswer;
 import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Observation;
@@ -202,9 +201,8 @@ class LoadSessionIT {
       assertEquals(kept, outcome.observations().getFirst());
       assertEquals(List.of(300L, 500L), rates(outcome));
       assertEquals(outcome.observations(), results.observations().all());
-      assertEquals(
-          outcome.answer().sentences(),
-          LoadAnswer.of(results.run(), results.observations().all()).sentences());
+      String text = Printout.read(out, false).document().render(TableStyle.plain());
+      assertTrue(text.contains(" 300 ") && text.contains(" 500 "), text);
     }
   }
 
@@ -307,6 +305,8 @@ class LoadSessionIT {
       assertTrue(observation.metrics().get("recordsGivenUp") > 0);
       assertTrue(outcome.answer().missedGivenRate());
       assertEquals(Outcome.NOT_MET, outcome.objective(), "a missed rate meets no objective");
+      String text = Printout.read(outcome.results(), false).document().render(TableStyle.plain());
+      assertTrue(text.contains("1,000,000/s missed its rate"), text);
     }
   }
 

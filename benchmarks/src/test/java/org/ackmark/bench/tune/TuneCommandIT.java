@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.cli.Program;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.run.DiskFolder;
@@ -34,6 +35,8 @@ class TuneCommandIT {
       assertEquals(ExitCode.NOT_MET.code(), tune.waitFor(), output);
       assertTrue(output.contains("This disk is too slow for p50<1us"), output);
       assertFalse(Files.exists(out.resolve("tuned.yaml")), output);
+      Invocation again = Invocation.of("report", out.toString(), "--format", "text");
+      assertTrue(again.out().contains("This disk is too slow for p50<1us"), again::err);
     }
   }
 }

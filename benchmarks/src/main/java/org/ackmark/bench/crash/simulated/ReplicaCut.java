@@ -73,7 +73,8 @@ final class ReplicaCut {
                 .thenComparing(number -> kept.get(disks.get(number))))
         .forEach(number -> worstFirst.put(number, copy(disks.get(number))));
     try (var replicas = new SimulatedReplicas(failure.quorum(), options, /* snapshots= */ false)) {
-      return acknowledged.cardinality() - replicas.restart(worstFirst, this::keptIn).cardinality();
+      long found = replicas.restart(worstFirst, this::keptIn).cardinality();
+      return acknowledged.cardinality() - found;
     }
   }
 

@@ -43,7 +43,6 @@ final class ReplicaLoad {
   private static final long MAX_SYNC_NS = 5_000_000;
   private static final long MAX_LINK_NS = 1_000_000;
 
-  private final Quorum quorum;
   private final WalOptions options;
   private final SplittableRandom random;
   private final RecordScript script;
@@ -61,7 +60,6 @@ final class ReplicaLoad {
   ReplicaLoad(
       Quorum quorum, WalOptions options, long seed, boolean lagging, CoverageCounter covered) {
     this.covered = covered;
-    this.quorum = quorum;
     this.options = options;
     this.random = new SplittableRandom(seed);
     this.script =

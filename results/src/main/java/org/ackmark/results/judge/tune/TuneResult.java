@@ -63,7 +63,7 @@ public record TuneResult(
     List<String> diagnoses,
     Map<String, Long> planNs)
     implements TuneResultBuilder.With {
-  private static final String FILE = "tune.json";
+  public static final String FILE = "tune.json";
 
   public TuneResult {
     Checks.text("requirement", requirement);

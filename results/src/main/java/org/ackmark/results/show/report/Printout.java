@@ -17,6 +17,7 @@ import org.ackmark.results.judge.systems.MeasuredSystems;
 import org.ackmark.results.judge.tradeoff.LoadNames;
 import org.ackmark.results.judge.tradeoff.LoadRanking;
 import org.ackmark.results.judge.tradeoff.Tradeoff;
+import org.ackmark.results.judge.tune.TuneResult;
 import org.ackmark.results.judge.tune.TunedSetting;
 import org.ackmark.results.judge.watch.WatchResult;
 import org.ackmark.results.judge.watch.WatchText;
@@ -120,7 +121,11 @@ public record Printout(
   }
 
   /** A setting of {@code tune}, whose p99 has the name that it has in the other tables too. */
-  private record TunedRow(@JsonUnwrapped TunedSetting setting, Long clientP99Ns) {}
+  private record TunedRow(@JsonUnwrapped TunedSetting setting, Long clientP99Ns) {
+    static List<TunedRow> of(TuneResult tuned) {
+      return tuned.settings().stream().map(it -> new TunedRow(it, it.p99Ns())).toList();
+    }
+  }
 
   /** Returns the warnings of the document, for a format that holds only the rows. */
   public List<String> warnings() {
@@ -160,10 +165,24 @@ public record Printout(
     if (StoredRun.isJmh(path)) {
       return ofJmh(name, StoredRun.inPlace(path).observations());
     }
+    if (isTuningWithoutLoads(path)) {
+      TuneResult tuned = TuneResult.read(RunDirectory.open(path)).orElseThrow();
+      return new Printout(name, tuning(tuned, verbose), TunedRow.of(tuned));
+    }
     RunView view = RunReader.read(path);
     return JmhRun.isProfile(view.run().profile())
         ? ofJmh(name, view.observations())
         : of(name, view, verbose);
+  }
+
+  /** Returns whether {@code tune} has answered from the disk's sync time alone. */
+  private static boolean isTuningWithoutLoads(Path path) {
+    return Files.exists(path.resolve(TuneResult.FILE))
+        && RunDirectory.open(path).completeObservations().isEmpty();
+  }
+
+  private static Document tuning(TuneResult tuned, boolean verbose) {
+    return verbose ? TuneText.document(tuned) : TuneText.brief(tuned);
   }
 
   private static Printout ofJmh(String name, List<Observation> forks) {
@@ -201,10 +220,9 @@ public record Printout(
     Document text = ending(view.run());
     List<?> rows = sections.isOffered() ? LoadRow.of(view) : List.of();
     if (view.tuned().isPresent()) {
-      text.apart(view.tuned().map(verbose ? TuneText::document : TuneText::brief).get())
+      text.apart(tuning(view.tuned().get(), verbose))
           .apart(sections.section(RunSections.Topic.BACKGROUND, verbose));
-      rows =
-          view.tuned().get().settings().stream().map(it -> new TunedRow(it, it.p99Ns())).toList();
+      rows = TunedRow.of(view.tuned().get());
     } else if (sections.isOffered() && view.run().profileName().equals("tune")) {
       text.paragraph("The search has no answer. Its measurements are in --format csv.");
     } else {
