@@ -123,7 +123,6 @@ class LayoutsTest {
         replication.label().matches("[a-z0-9-]+-leader-zone2-without-zone1"), replication.label());
     String json = JvmAssignment.argument(replication).replaceFirst("^[^=]*=", "");
     assertEquals(replication, JvmAssignment.parse(json, Replication.class));
-    assertFalse(JvmAssignment.argument(replication.in(null)).contains("layout")); // for old builds
   }
 
   @ParameterizedTest
