@@ -67,7 +67,7 @@ public record FreePageReporting(KernelFiles files) {
     long quietNs = delayNs + TimeUnit.MILLISECONDS.toNanos(REPORT_MS);
     Mark last = freed;
     long startNs = System.nanoTime();
-    while (System.nanoTime() - startNs < MAX_ROUNDS * quietNs) {
+    while (System.nanoTime() - startNs < DiskWait.bounded(MAX_ROUNDS * quietNs)) {
       Mark now = mark();
       if (now.reports != last.reports) {
         last = now;

@@ -2,6 +2,7 @@ package org.ackmark.results.judge.gate;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.compare.ChangeKind;
@@ -11,14 +12,17 @@ import org.ackmark.results.judge.compare.Effect;
 import org.ackmark.results.judge.compare.EffectCells;
 import org.ackmark.results.judge.compare.Margin;
 import org.ackmark.results.judge.compare.Outcome;
+import org.ackmark.results.judge.tradeoff.RowNames;
+import org.ackmark.results.model.Groups;
 import org.ackmark.results.model.Phrases;
+import org.ackmark.results.model.Point;
 
 /**
  * The measured change in one benchmark's primary metric, and the outcome to report to CI. To detect
  * noise, a run can measure two identical copies of the base build. If even these copies perform
  * differently, a regression in the candidate build is reported as inconclusive.
  */
-public record EvaluatedEffect(Comparison comparison, Effect effect) {
+public record EvaluatedEffect(Comparison comparison, Effect effect, String title) {
   private static final Comparator<EvaluatedEffect> WORST_FIRST =
       Comparator.comparing((EvaluatedEffect it) -> !it.effect.failsAnew())
           .thenComparing(EvaluatedEffect::outcome)
@@ -29,7 +33,13 @@ public record EvaluatedEffect(Comparison comparison, Effect effect) {
   }
 
   public static Stream<EvaluatedEffect> of(Comparison comparison) {
-    return comparison.judged().stream().map(effect -> new EvaluatedEffect(comparison, effect));
+    // A name depends only on the points of its own variant, and a suite may have thousands.
+    Map<String, List<Point>> alike = Groups.by(comparison.names().points(), Point::variant);
+    return comparison.judged().stream()
+        .map(effect -> {
+          RowNames names = new RowNames(alike.get(effect.point().variant()));
+          return new EvaluatedEffect(comparison, effect, names.withLoad(effect.point()));
+        });
   }
 
   public Outcome outcome() {
@@ -48,10 +58,6 @@ public record EvaluatedEffect(Comparison comparison, Effect effect) {
         comparison.noVerdict(),
         vetoed() ? "not confirmed: two copies of the base build also differed" : null,
         more == null ? null : "about " + more + " more " + unit + " needed for a verdict");
-  }
-
-  public String title() {
-    return comparison.names().withLoad(effect.point());
   }
 
   /** Returns effect, interval, margin and note in one line. */
