@@ -28,6 +28,7 @@ import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Metric;
 import org.ackmark.results.model.Readings;
 import org.ackmark.results.model.ThreadKind;
+import org.ackmark.results.store.RunDirectory;
 import org.ackmark.results.store.jmh.JmhResults;
 import org.ackmark.results.store.latency.HistogramFiles;
 import org.ackmark.results.store.latency.LatencyInterval;
@@ -128,7 +129,9 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
   /** JMH carries only some percentiles, so all are read from the histograms, if there are any. */
   private static Latency latency(MeasuredLog log) {
     Path file =
-        log.runDirectory() == null ? null : Path.of(log.runDirectory(), log.histogram() + ".hlog");
+        log.runDirectory() == null
+            ? null
+            : RunDirectory.histogramLog(Path.of(log.runDirectory()), log.histogram());
     return file != null && Files.exists(file)
         ? LatencyInterval.merged(HistogramFiles.readLog(file), Timing.SERVICE).latency()
         : Latency.none();

@@ -161,7 +161,7 @@ public final class RecordedSession {
     } catch (IOException e) {
       throw ResultsException.unwritable(results.path(), e);
     }
-    for (Path left : RunDirectory.entries(results.path(), RunDirectory::isTemporary)) {
+    for (Path left : results.entries(RunDirectory::isTemporary)) {
       if (!left.endsWith(DirectoryLock.FILE)) {
         DirectoryTrees.delete(left);
       }

@@ -1,6 +1,8 @@
 package org.ackmark.bench.tune;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.load.RateObserver;
 import org.ackmark.bench.load.RateTrial;
@@ -40,10 +42,11 @@ final class LoadTrials implements SettingTrials {
 
   /** Reads the response times of a load of this or an earlier attempt; null if there are none. */
   static LatencyHistogram responses(RunDirectory results, String name) {
-    if (name == null || !results.exists(name + ".hlog")) {
+    Path file = name == null ? null : RunDirectory.histogramLog(results.path(), name);
+    if (file == null || !Files.exists(file)) {
       return null;
     }
-    List<LatencyInterval> intervals = HistogramFiles.readLog(results.file(name + ".hlog"));
+    List<LatencyInterval> intervals = HistogramFiles.readLog(file);
     LatencyHistogram all = LatencyInterval.merged(intervals, Timing.RESPONSE);
     return all.count() == 0 ? null : all;
   }

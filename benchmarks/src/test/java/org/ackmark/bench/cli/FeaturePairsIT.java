@@ -109,7 +109,7 @@ class FeaturePairsIT {
       assertEquals(run.has(Feature.STORE), point.toString().contains("store"), point::toString);
       assertNotEquals(Status.FAILED, each.status());
       assertTrue(each.cost().commits() > 0);
-      assertTrue(stored.exists(each.histogram() + ".hlog"));
+      assertTrue(stored.exists("histograms/" + each.histogram() + ".hlog"));
     }
     assertEquals(
         run.has(Feature.BACKGROUND),

@@ -75,7 +75,7 @@ class LoadSessionIT {
                     "blockedSends",
                     "clampedValues")));
     List<LatencyInterval> intervals =
-        HistogramFiles.readLog(out.resolve(observation.histogram() + ".hlog"));
+        HistogramFiles.readLog(out.resolve("histograms/" + observation.histogram() + ".hlog"));
     long responses = LatencyInterval.merged(intervals, Timing.RESPONSE).count();
     assertEquals(responses, LatencyInterval.merged(intervals, Timing.SERVICE).count());
     double offered = observation.metrics().get("offeredPerSecond") * observation.durationNs() / 1e9;

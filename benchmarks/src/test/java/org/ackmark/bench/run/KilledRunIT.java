@@ -76,7 +76,7 @@ class KilledRunIT {
     }
     assertTrue(Files.exists(out.resolve("jmh.json")));
 
-    Path histogram = out.resolve(all.getLast().histogram() + ".hlog");
+    Path histogram = out.resolve("histograms/" + all.getLast().histogram() + ".hlog");
     Files.write(histogram, new byte[0]); // the control: this is what a power loss could leave
     Invocation report = Invocation.of("report", out.toString(), "--format", "text");
     assertEquals(ExitCode.USAGE.code(), report.code(), report::err);
@@ -112,7 +112,7 @@ class KilledRunIT {
     assertEquals(all.size(), all.stream().map(Observation::histogram).distinct().count());
     for (Observation each : all) {
       List<LatencyInterval> stored =
-          HistogramFiles.readLog(out.resolve(each.histogram() + ".hlog"));
+          HistogramFiles.readLog(out.resolve("histograms/" + each.histogram() + ".hlog"));
       assertEquals(each.latency(), LatencyInterval.merged(stored, Timing.SERVICE).latency());
     }
     Invocation report = Invocation.of("report", out.toString(), "--format", "text", "--verbose");

@@ -81,8 +81,8 @@ class RunSessionIT {
     assertTrue(Files.size(out.resolve("jmh.json")) > 0);
     assertFalse(Files.exists(out.resolve("parts")));
     String histogram = of("group", outcome.observations()).histogram();
-    assertTrue(Files.exists(out.resolve(histogram + ".hlog")));
-    assertTrue(Files.exists(out.resolve(histogram + "-service.hgrm")));
+    assertTrue(Files.exists(out.resolve("histograms/" + histogram + ".hlog")));
+    assertTrue(Files.exists(out.resolve("histograms/" + histogram + "-service.hgrm")));
   }
 
   private static Observation of(String variant, List<Observation> observations) {

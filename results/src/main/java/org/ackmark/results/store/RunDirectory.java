@@ -47,6 +47,7 @@ public final class RunDirectory {
   public static final String RUN = "run.json";
   public static final String ENVIRONMENT = "environment.json";
   public static final String DOCTOR = "doctor.json";
+  private static final String HISTOGRAMS = "histograms";
   private static final String JMH = "jmh.json";
   private static final String NODES = "nodes";
   private static final String OF_NODE = "-" + ENVIRONMENT;
@@ -184,6 +185,31 @@ public final class RunDirectory {
     return Files.exists(file(name));
   }
 
+  /**
+   * Returns the path of the histogram log that an observation names, which need not exist. Runs of
+   * releases up to 1.4.0 have it beside their other files.
+   *
+   * @throws ResultsException if the name leads outside the run
+   */
+  public static Path histogramLog(Path run, String name) {
+    Path file = histogramFile(run, name + ".hlog");
+    Path beside = run.resolve(file.getFileName());
+    return !Files.exists(file) && Files.exists(beside) ? beside : file;
+  }
+
+  private static Path histogramFile(Path run, String name) {
+    if (!name.matches("[^/\\p{Cc}]+")) {
+      throw new ResultsException(
+          run.resolve(OBSERVATIONS), "names a histogram that is not a file of this run");
+    }
+    return run.resolve(HISTOGRAMS).resolve(name);
+  }
+
+  /** Returns the matching entries of this directory, and then those among the histograms. */
+  public List<Path> entries(Predicate<Path> wanted) {
+    return Stream.of(path, file(HISTOGRAMS)).flatMap(it -> entries(it, wanted).stream()).toList();
+  }
+
   /** Writes {@code run.json}; a run does so when it begins and when it ends. */
   public void write(Run run) {
     write(RUN, run);
@@ -231,16 +257,27 @@ public final class RunDirectory {
   }
 
   /**
-   * Writes the latencies of one observation: all intervals to {@code <name>.hlog}, and the
-   * distribution of each kind to {@code <name>-service.hgrm} and {@code <name>-response.hgrm}.
+   * Writes the latencies of one observation into {@code histograms/}: all intervals to {@code
+   * <name>.hlog}, and the distribution of each kind to {@code <name>-service.hgrm} and {@code
+   * <name>-response.hgrm}.
    */
   public void writeHistograms(String name, List<LatencyInterval> intervals) {
-    DurableFile.replace(file(name + ".hlog"), HistogramFiles.log(intervals));
+    Path log = histogramFile(path, name + ".hlog");
+    try {
+      Files.createDirectory(log.getParent());
+      DurableFile.syncDirectory(path);
+    } catch (FileAlreadyExistsException _) {
+      // an earlier observation has created it
+    } catch (IOException e) {
+      throw ResultsException.unwritable(log, e);
+    }
+    DurableFile.replace(log, HistogramFiles.log(intervals));
     for (Timing timing : Timing.values()) {
       LatencyHistogram all = LatencyInterval.merged(intervals, timing);
       if (all.count() > 0) {
         DurableFile.replace(
-            file(name + "-" + timing.label() + ".hgrm"), HistogramFiles.percentiles(all));
+            log.resolveSibling(name + "-" + timing.label() + ".hgrm"),
+            HistogramFiles.percentiles(all));
       }
     }
   }
@@ -302,15 +339,15 @@ public final class RunDirectory {
   /**
    * Reads the histograms of all observations so far, except those that were deleted.
    *
-   * @throws ResultsException if one is damaged
+   * @throws ResultsException if one is damaged, or its name leads outside the run
    */
   public void requireIntactHistograms() {
     if (exists(OBSERVATIONS)) {
       completeObservations().stream()
           .filter(observation -> observation.histogram() != null)
-          .map(observation -> observation.histogram() + ".hlog")
-          .filter(this::exists)
-          .forEach(name -> HistogramFiles.readLog(file(name)));
+          .map(observation -> histogramLog(path, observation.histogram()))
+          .filter(Files::exists)
+          .forEach(HistogramFiles::readLog);
     }
   }
 

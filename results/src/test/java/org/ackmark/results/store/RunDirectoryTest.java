@@ -230,9 +230,28 @@ class RunDirectoryTest {
         List.of(
             new LatencyInterval(
                 Timing.SERVICE, Samples.START, Samples.START.plusSeconds(1), histogram)));
-    assertEquals(1, HistogramFiles.readLog(directory.file("group.hlog")).size());
-    assertTrue(Files.exists(directory.file("group-service.hgrm")));
-    assertFalse(Files.exists(directory.file("group-response.hgrm")));
+    assertEquals(1, HistogramFiles.readLog(directory.file("histograms/group.hlog")).size());
+    assertTrue(Files.exists(directory.file("histograms/group-service.hgrm")));
+    assertFalse(Files.exists(directory.file("histograms/group-response.hgrm")));
+  }
+
+  @Test
+  void shouldNotMissTheHistogramOfAnOlderRunNorPreferItToANewOne() throws IOException {
+    Path beside = Files.createFile(runs.resolve("group.hlog"));
+    assertEquals(beside, RunDirectory.histogramLog(runs, "group"));
+    Path below = Files.createDirectory(runs.resolve("histograms")).resolve("group.hlog");
+    assertEquals(Files.createFile(below), RunDirectory.histogramLog(runs, "group"));
+  }
+
+  @Test
+  void shouldNotLetTheNameOfAHistogramLeadOutsideTheRun() {
+    RunDirectory directory = begun();
+    for (String name : List.of("../other", runs.resolve("other").toString(), "a\0b")) {
+      assertThrows(ResultsException.class, () -> RunDirectory.histogramLog(directory.path(), name));
+      assertThrows(ResultsException.class, () -> directory.writeHistograms(name, List.of()));
+    }
+    assertEquals(
+        directory.file("histograms/...hlog"), RunDirectory.histogramLog(directory.path(), ".."));
   }
 
   @Test

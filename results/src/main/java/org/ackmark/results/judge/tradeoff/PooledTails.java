@@ -8,6 +8,7 @@ import org.ackmark.results.judge.summary.Summary;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.ResultsException;
+import org.ackmark.results.store.RunDirectory;
 import org.ackmark.results.store.latency.HistogramFiles;
 import org.ackmark.results.store.latency.LatencyHistogram;
 import org.ackmark.results.store.latency.LatencyInterval;
@@ -17,7 +18,7 @@ import org.ackmark.results.store.latency.Timing;
  * Takes percentiles from the sum of a point's histograms. A median over short windows would hide a
  * stall that falls into few of them. Immutable.
  *
- * @param run the directory with the histogram files; null if there is none
+ * @param run the run's directory; null if there is none
  * @param reads whether to read them, which takes long
  */
 public record PooledTails(Path run, boolean reads) {
@@ -43,11 +44,11 @@ public record PooledTails(Path run, boolean reads) {
   private Optional<LatencyHistogram> pooled(List<Observation> used) {
     List<LatencyInterval> intervals = new ArrayList<>();
     for (Observation each : used) {
-      if (!reads || each.histogram() == null || !each.histogram().matches("[^/\\p{Cc}]+")) {
+      if (!reads || each.histogram() == null) {
         return Optional.empty();
       }
       try {
-        intervals.addAll(HistogramFiles.readLog(run.resolve(each.histogram() + ".hlog")));
+        intervals.addAll(HistogramFiles.readLog(RunDirectory.histogramLog(run, each.histogram())));
       } catch (ResultsException e) {
         return Optional.empty(); // runs are shared without histograms; the report names the file
       }

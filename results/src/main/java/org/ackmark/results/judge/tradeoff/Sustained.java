@@ -109,7 +109,7 @@ public record Sustained(
     List<LatencyInterval> all =
         window.histogram() == null
             ? List.of()
-            : HistogramFiles.readLog(run.path().resolve(window.histogram() + ".hlog"));
+            : HistogramFiles.readLog(RunDirectory.histogramLog(run.path(), window.histogram()));
     List<Interval> intervals = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       Instant start = all.get(i).startedAt();

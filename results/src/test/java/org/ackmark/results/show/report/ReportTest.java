@@ -279,7 +279,7 @@ class ReportTest {
     Files.delete(run.resolve("environment.json"));
     Files.delete(run.resolve("probe.json"));
     Files.writeString(run.resolve("doctor.json"), "[ {");
-    Files.delete(run.resolve("h0.hlog"));
+    Files.delete(run.resolve("histograms/h0.hlog"));
     Path lines = run.resolve("observations.jsonl");
     Files.writeString(lines, Files.readString(lines) + "{\"benchmark\":\"com");
     ParsedPage page = ParsedPage.of(run);

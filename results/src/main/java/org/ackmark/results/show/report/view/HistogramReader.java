@@ -67,15 +67,11 @@ final class HistogramReader {
     if (name == null) {
       return List.of();
     }
-    if (name.indexOf('/') >= 0 || name.indexOf('\0') >= 0) {
-      faults.add("The histogram " + name + " is not a file in the run directory.");
-      return List.of();
-    }
     try {
-      return HistogramFiles.readLog(directory.file(name + ".hlog"));
+      return HistogramFiles.readLog(RunDirectory.histogramLog(directory.path(), name));
     } catch (ResultsException e) {
       errors.accept(e);
-      faults.add(name + ".hlog: " + e.problem() + ".");
+      faults.add(e.file().getFileName() + ": " + e.problem() + ".");
       return List.of();
     }
   }

@@ -130,9 +130,9 @@ public final class RunReader {
   }
 
   private List<String> files() {
-    return RunDirectory.entries(directory.path(), Files::isRegularFile).stream()
-        .map(path -> path.getFileName().toString())
-        .filter(name -> !name.startsWith("."))
+    return directory.entries(Files::isRegularFile).stream()
+        .filter(path -> !path.getFileName().toString().startsWith("."))
+        .map(path -> directory.path().relativize(path).toString())
         .toList();
   }
 }
