@@ -9,9 +9,10 @@ import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.Loss;
 import org.ackmark.bench.objective.Requirement;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.objective.SloParser;
 import org.ackmark.results.judge.crash.LossBound;
 import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Slo;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.ArgSpec;
@@ -31,7 +32,7 @@ final class Converters {
 
   static void addTo(CommandLine line) {
     line.registerConverter(Path.class, Converters::path);
-    line.registerConverter(Slo.class, Slo::parse);
+    line.registerConverter(Slo.class, SloParser::parse);
     line.registerConverter(LossBound.class, Loss::parse);
     line.registerConverter(Requirement.class, Requirement::parse);
     addTo(line, line.getCommandSpec());

@@ -6,11 +6,11 @@ import java.util.Optional;
 import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.machine.limit.SlowCommits;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Limit;
 import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo;
 
 /**
  * Machine and disk measurements taken during a load test, used to identify its bottleneck.

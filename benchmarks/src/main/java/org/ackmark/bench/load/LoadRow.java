@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.answer.SeparateDisk;
 import org.ackmark.results.judge.verdict.Gap;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Status;
 
 /** One log with one record size, and its measurements so far. Measuring blocks. Not thread-safe. */

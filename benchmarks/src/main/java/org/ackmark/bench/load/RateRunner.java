@@ -14,7 +14,6 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.measure.Watchdog;
 import org.ackmark.bench.measure.Worker;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.ObservationFactory;
@@ -22,6 +21,7 @@ import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.store.json.PlainJson;
 
 /**

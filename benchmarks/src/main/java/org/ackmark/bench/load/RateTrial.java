@@ -3,7 +3,6 @@ package org.ackmark.bench.load;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.scenario.SizeMix;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.results.judge.summary.Sharing;
@@ -17,6 +16,7 @@ import org.ackmark.results.model.Metric;
 import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Status;
 import org.ackmark.results.model.Terms;
 
@@ -39,15 +39,7 @@ public record RateTrial(Observation observation, boolean disturbed) {
 
   /** Returns the response times; none if the load failed. */
   public Latency response() {
-    Long p999Ns = metric(Metric.RESPONSE_P999_NS.label());
-    return new Latency(
-        metric(Metric.RESPONSE_P50_NS.label()),
-        metric(Metric.RESPONSE_P90_NS.label()),
-        metric(Metric.RESPONSE_P95_NS.label()),
-        metric(Metric.RESPONSE_P99_NS.label()),
-        p999Ns,
-        metric(Metric.RESPONSE_MAX_NS.label()),
-        p999Ns == null ? "too few values" : null);
+    return observation.response();
   }
 
   /** Returns a gap if the largest of mixed sizes, which decides a maximum, was never drawn. */
@@ -85,11 +77,6 @@ public record RateTrial(Observation observation, boolean disturbed) {
   /** Returns a metric of the observation; 0 if it has none of that name. */
   double count(String name) {
     return observation.metrics().getOrDefault(name, 0.0);
-  }
-
-  private Long metric(String name) {
-    Double value = observation.metrics().get(name);
-    return value == null ? null : value.longValue();
   }
 
   /** Returns a copy that is marked if its conditions were unusual for the run. */

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.objective.Interference;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.summary.Sharing;
@@ -20,6 +19,7 @@ import org.ackmark.results.model.HostUse;
 import org.ackmark.results.model.Objective;
 import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo;
 
 /**
  * The load test results of one log variant at all tested rates. The log may be replicated.

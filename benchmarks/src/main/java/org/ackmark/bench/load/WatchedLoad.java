@@ -21,14 +21,14 @@ import org.ackmark.bench.measure.Load;
 import org.ackmark.bench.measure.Sample;
 import org.ackmark.bench.measure.ShardBalance;
 import org.ackmark.bench.measure.TrialResult;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Quantile;
 import org.ackmark.results.model.Readings;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.store.latency.LatencyHistogram;
-import org.ackmark.results.store.latency.Quantile;
 import org.ackmark.results.store.latency.Timing;
 
 /**

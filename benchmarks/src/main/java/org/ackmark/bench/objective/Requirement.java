@@ -18,6 +18,7 @@ import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.replicas.MeasuredRoutes;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.crash.LossBound;
+import org.ackmark.results.model.Slo;
 import org.ackmark.wal.WalOptions;
 
 /**
@@ -56,7 +57,7 @@ public record Requirement(
     OptionalLong rate = OptionalLong.empty();
     LossBound lost = LossBound.NOTHING;
     CrashKind crash = CrashKind.POWER;
-    for (String part : Slo.SEPARATOR.split(text, -1)) {
+    for (String part : SloParser.SEPARATOR.split(text, -1)) {
       Matcher clause = CLAUSE.matcher(BARE_RATE.matcher(part).matches() ? "rate " + part : part);
       if (!clause.matches()) {
         bounds.add(part);
@@ -78,7 +79,9 @@ public record Requirement(
       }
     }
     Optional<Slo> slo =
-        bounds.isEmpty() ? Optional.empty() : Optional.of(Slo.parse(String.join(",", bounds)));
+        bounds.isEmpty()
+            ? Optional.empty()
+            : Optional.of(SloParser.parse(String.join(",", bounds)));
     return new Requirement(slo, rate, lost, crash, Optional.empty(), OptionalLong.empty());
   }
 

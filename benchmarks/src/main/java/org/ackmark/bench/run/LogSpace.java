@@ -9,7 +9,7 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.store.latency.Quantile;
+import org.ackmark.results.model.Quantile;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.spi.LogProvider;

@@ -4,7 +4,7 @@ import org.ackmark.bench.measure.Trial;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.subject.LogFiles;
-import org.ackmark.results.store.latency.Quantile;
+import org.ackmark.results.model.Quantile;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.Requirement;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.judge.systems.MeasuredSetting;
 import org.ackmark.results.judge.systems.SettingLoss;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.judge.verdict.Verdict;
 import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Slo;
 
 /**
  * Determines which durability settings of a storage system lose no more than the user allows. It

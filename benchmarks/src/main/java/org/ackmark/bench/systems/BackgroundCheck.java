@@ -20,7 +20,6 @@ import org.ackmark.bench.measure.BackgroundWriter;
 import org.ackmark.bench.measure.BreakdownRecorder;
 import org.ackmark.bench.measure.BurstClock;
 import org.ackmark.bench.measure.Shard;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.results.judge.answer.BackgroundBlocks.Block;
@@ -33,8 +32,9 @@ import org.ackmark.results.model.BackgroundPlace;
 import org.ackmark.results.model.Breakdown;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Quantile;
 import org.ackmark.results.model.Quantities;
-import org.ackmark.results.store.latency.Quantile;
+import org.ackmark.results.model.Slo;
 
 /**
  * The part of {@code ackmark check} that writes at a fixed rate alone and beside background I/O, in

@@ -3,7 +3,6 @@ package org.ackmark.bench.systems;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.judge.verdict.DurableSyncs;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.judge.verdict.SyncDoubts;
@@ -11,6 +10,7 @@ import org.ackmark.results.judge.verdict.Verdict;
 import org.ackmark.results.model.Finding;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Terms;
 
 /** The evidence and the words that both forms of {@code ackmark check} share. */

@@ -14,7 +14,6 @@ import org.ackmark.bench.machine.probe.ProbeSeries;
 import org.ackmark.bench.machine.probe.UnavailableException;
 import org.ackmark.bench.machine.probe.WriteStream;
 import org.ackmark.bench.measure.RateDrops;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.judge.verdict.DurableSyncs;
 import org.ackmark.results.judge.verdict.Evidence;
 import org.ackmark.results.judge.verdict.Gap;
@@ -24,6 +23,7 @@ import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Limit;
 import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Slo;
 
 /**
  * Imitates a storage system's write pattern on a disk, and checks whether the disk is fast enough.

@@ -4,7 +4,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.objective.SloParser;
+import org.ackmark.results.model.Slo;
 
 /**
  * The latency and throughput that a disk must achieve to pass {@code ackmark check}. Immutable.
@@ -21,7 +22,7 @@ record DiskRequirement(
     Optional<StorageSystem.Requirement> published =
         system.map(StorageSystem::requires).filter(each -> slo.isEmpty());
     return new DiskRequirement(
-        slo.or(() -> published.map(each -> Slo.parse(each.slo()))), ratePerSecond, published);
+        slo.or(() -> published.map(each -> SloParser.parse(each.slo()))), ratePerSecond, published);
   }
 
   /** Returns the minimum rate of writes with a sync, one after another. */

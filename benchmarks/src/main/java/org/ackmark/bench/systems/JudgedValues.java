@@ -5,10 +5,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ackmark.bench.machine.probe.PacedCommits;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo;
 
 /** Words the values that {@code ackmark check} judged, in the units of the requirement. Pure. */
 record JudgedValues(MeasuredWrites carried, DurabilitySetting setting, DiskRequirement need) {

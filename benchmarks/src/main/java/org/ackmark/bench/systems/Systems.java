@@ -14,7 +14,7 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlReader;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.objective.SloParser;
 import org.ackmark.bench.systems.StorageSystem.FileUse;
 import org.ackmark.bench.systems.StorageSystem.Remark;
 import org.ackmark.bench.systems.StorageSystem.Requirement;
@@ -154,7 +154,7 @@ record Systems(List<StorageSystem> all) {
             "requires",
             List.of("slo", "syncsPerSecond", "heavySyncsPerSecond", "further", "source"));
     return new Requirement(
-        fields.required("slo", text -> Slo.parse(text).toString()),
+        fields.required("slo", text -> SloParser.parse(text).toString()),
         fields.required("source", Rule.text()),
         fields.one("syncsPerSecond", Rule.count(1, MAX_SYNCS_PER_SECOND), null),
         fields.one("heavySyncsPerSecond", Rule.count(1, MAX_SYNCS_PER_SECOND), null),

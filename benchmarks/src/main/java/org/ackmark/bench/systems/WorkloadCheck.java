@@ -10,7 +10,6 @@ import org.ackmark.bench.machine.BusyCpus;
 import org.ackmark.bench.machine.probe.MixedProbe.Paced;
 import org.ackmark.bench.machine.probe.UnavailableException;
 import org.ackmark.bench.machine.probe.WriteStream;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.profile.WatchedFiles;
 import org.ackmark.bench.profile.WatchedWorkload;
 import org.ackmark.bench.systems.WorkloadResult.Entry;
@@ -24,6 +23,7 @@ import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo;
 
 /**
  * Checks whether a disk can sustain a workload recorded by {@code ackmark watch}. Writes at the

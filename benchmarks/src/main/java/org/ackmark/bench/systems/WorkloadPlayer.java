@@ -11,10 +11,10 @@ import org.ackmark.bench.machine.probe.MixedProbe;
 import org.ackmark.bench.machine.probe.MixedProbe.Paced;
 import org.ackmark.bench.machine.probe.UnavailableException;
 import org.ackmark.bench.machine.probe.WriteStream;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.profile.WatchedWorkload;
 import org.ackmark.bench.systems.WorkloadCheck.Measured;
 import org.ackmark.bench.systems.WorkloadResult.Grouped;
+import org.ackmark.results.model.Slo;
 
 /**
  * Writes a workload to a disk for {@link WorkloadCheck}: at its own pace, at full speed, and beside

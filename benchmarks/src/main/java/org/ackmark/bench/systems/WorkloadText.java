@@ -3,7 +3,7 @@ package org.ackmark.bench.systems;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.objective.SloParser;
 import org.ackmark.bench.systems.WorkloadResult.Entry;
 import org.ackmark.bench.systems.WorkloadResult.Grouped;
 import org.ackmark.results.judge.answer.BackgroundComparison;
@@ -179,7 +179,7 @@ record WorkloadText(WorkloadResult result, TableStyle style) {
     }
     Latency commits = result.files().getFirst().response();
     String times =
-        Slo.parse(result.bounds()).statistics().stream()
+        SloParser.parse(result.bounds()).statistics().stream()
             .map(each -> time(each.label(), each.of(commits)))
             .filter(Objects::nonNull)
             .collect(Collectors.joining(", "));

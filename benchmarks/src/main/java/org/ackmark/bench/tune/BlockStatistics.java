@@ -2,8 +2,8 @@ package org.ackmark.bench.tune;
 
 import java.util.Arrays;
 import java.util.List;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.SessionSpread;
 import org.ackmark.results.stats.SignedRank;

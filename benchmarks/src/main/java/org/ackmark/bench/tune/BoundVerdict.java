@@ -3,8 +3,8 @@ package org.ackmark.bench.tune;
 import java.util.List;
 import java.util.function.Predicate;
 import org.ackmark.bench.objective.Interference;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Slo;
 
 /**
  * Checks one latency limit, such as {@code p99<2ms}, against repeated load tests of a log

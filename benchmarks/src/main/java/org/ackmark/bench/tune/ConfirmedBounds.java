@@ -6,8 +6,8 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Slo;
 
 /**
  * Suggests less strict latency objectives when the tuner could not confirm the objective that the

@@ -5,8 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.judge.tune.KnobCurve;
+import org.ackmark.results.model.Slo;
 import org.ackmark.wal.WalOptions;
 
 /**

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.stats.RatioFamily;
 import org.ackmark.wal.Level;
 

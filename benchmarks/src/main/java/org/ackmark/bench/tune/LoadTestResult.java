@@ -5,11 +5,11 @@ import java.util.EnumSet;
 import java.util.Optional;
 import org.ackmark.bench.load.RateTrial;
 import org.ackmark.bench.objective.Interference;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Metric;
 import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Status;
 import org.ackmark.results.store.latency.LatencyHistogram;
 

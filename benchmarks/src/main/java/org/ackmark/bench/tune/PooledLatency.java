@@ -1,7 +1,7 @@
 package org.ackmark.bench.tune;
 
 import java.util.List;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.store.latency.LatencyHistogram;
 
 /**

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.ackmark.bench.load.LoadPlan;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo;
 import org.ackmark.wal.Variant;
 
 /**

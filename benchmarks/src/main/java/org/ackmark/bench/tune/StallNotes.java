@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.Interference;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo;
 
 /**
  * Writes explanatory notes for the result of {@code ackmark tune}. The notes describe the load

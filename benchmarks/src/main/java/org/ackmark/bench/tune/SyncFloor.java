@@ -3,9 +3,9 @@ package org.ackmark.bench.tune;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.objective.Requirement;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo;
 import org.ackmark.wal.Level;
 
 /**

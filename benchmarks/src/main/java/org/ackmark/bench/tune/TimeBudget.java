@@ -4,12 +4,12 @@ import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 import org.ackmark.results.judge.answer.SeparateDisk;
-import org.ackmark.results.store.latency.Quantile;
+import org.ackmark.results.model.Quantile;
+import org.ackmark.results.model.Slo;
 
 /**
  * Plans load test durations so that tuning fits in the {@code --time} limit. {@link TimedTrials}

@@ -10,8 +10,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.model.Quartiles;
+import org.ackmark.results.model.Slo;
 
 /**
  * Stores the results of the tuner's short load tests at one commit rate, and computes a score for

@@ -3,8 +3,8 @@ package org.ackmark.bench.tune;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Slo;
 
 /**
  * The tuner's in-memory result: the best log configuration and the alternatives considered.

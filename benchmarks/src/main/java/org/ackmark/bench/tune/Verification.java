@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.stats.RatioFamily;
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.Interference;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.stats.Interval;
 import org.ackmark.results.stats.RatioFamily;
 

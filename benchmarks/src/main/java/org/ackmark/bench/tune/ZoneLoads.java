@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
-import org.ackmark.bench.objective.Slo;
 import org.ackmark.bench.replicas.spec.Layout;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Zoning;
 
 /**

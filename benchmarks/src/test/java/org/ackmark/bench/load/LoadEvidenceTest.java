@@ -7,10 +7,11 @@ import java.util.Optional;
 import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.machine.limit.Samples;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.objective.SloParser;
 import org.ackmark.results.judge.summary.DiskUse;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Limit.Cause;
+import org.ackmark.results.model.Slo;
 import org.junit.jupiter.api.Test;
 
 /** The slower half waits for the device, the slowest 1 % in the queue, the slowest for a roll. */
@@ -30,7 +31,9 @@ class LoadEvidenceTest {
     LogUse log =
         new LogUse(
             new DiskUse(0.9, 9e6, 1e4, (double) p50Ns, 0, 1), 100, 1e6, p50Ns, p50Ns, false, true);
-    return evidence.ofResponse(log, response, Optional.ofNullable(slo).map(Slo::parse)).cause();
+    return evidence
+        .ofResponse(log, response, Optional.ofNullable(slo).map(SloParser::parse))
+        .cause();
   }
 
   @Test

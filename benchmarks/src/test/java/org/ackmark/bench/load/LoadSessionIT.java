@@ -15,7 +15,7 @@ import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.Worker;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.objective.SloParser;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.run.DiskFolder;
@@ -32,6 +32,7 @@ import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Replication;
 import org.ackmark.results.model.RunStatus;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Status;
 import org.ackmark.results.model.ThreadKind;
 import org.ackmark.results.show.report.Printout;
@@ -89,7 +90,7 @@ class LoadSessionIT {
       Path out = folder.path().resolve("out");
       List<String> replicated = List.of("workloads.quorum=3/2/2", "workloads.level=written,synced");
       LoadPlan plan =
-          plan(data, out, List.of("group"), List.of(RATE), Slo.parse("max<1h"), replicated);
+          plan(data, out, List.of("group"), List.of(RATE), SloParser.parse("max<1h"), replicated);
       LoadOutcome outcome = run(plan);
 
       assertEquals(RunStatus.COMPLETE, outcome.status());
@@ -189,7 +190,8 @@ class LoadSessionIT {
     try (DiskFolder folder = new DiskFolder()) {
       Path data = Files.createDirectory(folder.path().resolve("data"));
       Path out = folder.path().resolve("out");
-      LoadPlan plan = plan(data, out, List.of("group"), List.of(300L, 500L), Slo.parse("max<1h"));
+      LoadPlan plan =
+          plan(data, out, List.of("group"), List.of(300L, 500L), SloParser.parse("max<1h"));
       Observation kept = run(plan).observations().getFirst();
       RunDirectory results = RunDirectory.reopen(out, Redactor.none());
       results.write(results.run().ended(RunStatus.INTERRUPTED, "stopped", Instant.now()));
@@ -353,7 +355,7 @@ class LoadSessionIT {
 
   private static LoadOutcome run(
       Path data, Path out, List<String> variants, List<Long> rates, String slo) throws Exception {
-    return run(plan(data, out, variants, rates, Slo.parse(slo)));
+    return run(plan(data, out, variants, rates, SloParser.parse(slo)));
   }
 
   private static LoadOutcome run(LoadPlan plan) throws Exception {

@@ -20,7 +20,7 @@ import org.ackmark.bench.machine.limit.Samples;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmUpStats;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.objective.SloParser;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
@@ -36,6 +36,7 @@ import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Readings;
 import org.ackmark.results.model.RunStatus;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Status;
 import org.ackmark.results.model.ThreadKind;
 import org.ackmark.results.show.table.LoadText;
@@ -67,7 +68,7 @@ class LoadTextTest {
             : Map.of(Slo.Statistic.P99, Samples.slow(response.p99Ns(), waits)));
   }
 
-  private final LoadPlan plan = plan(Optional.of(Slo.parse("p99<2ms")));
+  private final LoadPlan plan = plan(Optional.of(SloParser.parse("p99<2ms")));
 
   private static LoadPlan plan(Optional<Slo> slo) {
     return plan(slo, List.of(20_000L, 40_000L));
@@ -212,7 +213,7 @@ class LoadTextTest {
   @Test
   void shouldCountTheLongerMeasurementOfALowRateInAForecast() {
     LoadPlan usual = plan(Optional.empty(), List.of(100L));
-    LoadPlan longer = plan(Optional.of(Slo.parse("p99.9<2ms")), List.of(100L));
+    LoadPlan longer = plan(Optional.of(SloParser.parse("p99.9<2ms")), List.of(100L));
 
     assertEquals(30_000_000_000L, longer.windowNs(100));
     assertEquals(25_000_000_000L, longer.timeNs() - usual.timeNs());
@@ -257,10 +258,10 @@ class LoadTextTest {
             Map.of(Slo.Statistic.P99, Samples.slow(3_000_000, Map.of("QUEUE", 100L))));
     LogUse log =
         new LogUse(new DiskUse(0.1, 1e6, 10, 2_000, 0, 1), 100, 1000, 2_000L, 3_000L, false, true);
-    assertNull(queued.ofResponse(log, response, Optional.of(Slo.parse("p99<10ms"))).advice());
+    assertNull(queued.ofResponse(log, response, Optional.of(SloParser.parse("p99<10ms"))).advice());
     assertEquals(
         "Lower the request rate or the group commit delay.",
-        queued.ofResponse(log, response, Optional.of(Slo.parse("p99<1ms"))).advice());
+        queued.ofResponse(log, response, Optional.of(SloParser.parse("p99<1ms"))).advice());
   }
 
   @Test
@@ -305,9 +306,10 @@ class LoadTextTest {
         new Latency(100_000L, 200_000L, 300_000L, 400_000L, 500_000L, 600_000L, null);
     RateTrial trial = trial(20_000, 100_000, response, List.of());
     assertEquals(response, trial.response());
-    assertEquals("p95 300 µs < 1 ms  passed", trial.inWords(Slo.parse("p95<1ms"), false));
-    assertTrue(trial.inWords(Slo.parse("p95<1ms"), true).endsWith("inconclusive (dropped syncs)"));
-    assertEquals("p90 200 µs >= 150 µs  failed", trial.inWords(Slo.parse("p90<150us"), true));
+    assertEquals("p95 300 µs < 1 ms  passed", trial.inWords(SloParser.parse("p95<1ms"), false));
+    assertTrue(
+        trial.inWords(SloParser.parse("p95<1ms"), true).endsWith("inconclusive (dropped syncs)"));
+    assertEquals("p90 200 µs >= 150 µs  failed", trial.inWords(SloParser.parse("p90<150us"), true));
   }
 
   @Test
@@ -387,7 +389,7 @@ class LoadTextTest {
 
   @Test
   void shouldLengthenAWindowThatIsTooShortForTheObjective() {
-    LoadPlan rare = plan(Optional.of(Slo.parse("p99.9<2ms")));
+    LoadPlan rare = plan(Optional.of(SloParser.parse("p99.9<2ms")));
     assertEquals(11_000_000_000L, rare.windowNs(1_000));
     assertEquals(5_000_000_000L, rare.windowNs(20_000));
     assertEquals(30_000_000_000L, rare.windowNs(1), "six times at most");

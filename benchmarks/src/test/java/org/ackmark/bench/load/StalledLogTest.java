@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import org.ackmark.bench.measure.Shard;
+import org.ackmark.results.model.Quantile;
 import org.ackmark.results.model.ThreadKind;
 import org.ackmark.results.store.latency.LatencyHistogram;
-import org.ackmark.results.store.latency.Quantile;
 import org.ackmark.results.store.latency.Timing;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

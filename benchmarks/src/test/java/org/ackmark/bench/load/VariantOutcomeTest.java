@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.objective.SloParser;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.model.Breakdown;
@@ -54,7 +54,7 @@ class VariantOutcomeTest {
   private static Outcome outcome(OptionalLong found, Optional<Gap> syncs, RateTrial... trials) {
     LogSpec log = LogSpec.of(WalOptions.of(Variant.GROUP));
     return new VariantOutcome(
-            log, 0, List.of(trials), Optional.of(Slo.parse("max<500ms")), found, syncs)
+            log, 0, List.of(trials), Optional.of(SloParser.parse("max<500ms")), found, syncs)
         .objective("group", false)
         .orElseThrow()
         .outcome();
@@ -120,7 +120,7 @@ class VariantOutcomeTest {
             LogSpec.of(WalOptions.of(Variant.GROUP)),
             0,
             List.of(new RateTrial(observation, false)),
-            Optional.of(Slo.parse(slo)),
+            Optional.of(SloParser.parse(slo)),
             OptionalLong.of(200),
             Optional.empty());
 

@@ -32,7 +32,7 @@ class SloTest {
         "max <= 50 ms, p50 < 501us | true",
       })
   void shouldHoldOnlyIfEveryBoundHolds(String text, boolean met) {
-    assertEquals(met ? Outcome.MET : Outcome.NOT_MET, Slo.parse(text).outcome(RESPONSE));
+    assertEquals(met ? Outcome.MET : Outcome.NOT_MET, SloParser.parse(text).outcome(RESPONSE));
   }
 
   @ParameterizedTest
@@ -54,42 +54,42 @@ class SloTest {
       })
   void shouldSayWhatIsWrong(String text, String sentence) {
     IllegalArgumentException e =
-        assertThrows(IllegalArgumentException.class, () -> Slo.parse(text.strip()));
+        assertThrows(IllegalArgumentException.class, () -> SloParser.parse(text.strip()));
     assertTrue(e.getMessage().contains(sentence), e.getMessage());
   }
 
   @Test
   void shouldNotHoldWhereTooFewValuesWereTaken() {
     Latency few = new Latency(500_000L, null, null, 600_000L, "30 values");
-    assertEquals(Outcome.INCONCLUSIVE, Slo.parse("p99<1h").outcome(few));
-    assertEquals(Outcome.MET, Slo.parse("max<1h").outcome(few));
+    assertEquals(Outcome.INCONCLUSIVE, SloParser.parse("p99<1h").outcome(few));
+    assertEquals(Outcome.MET, SloParser.parse("max<1h").outcome(few));
   }
 
   @Test
   void shouldFailATailBoundIfTheMedianExceedsIt() {
     Latency few = new Latency(3_000_000L, null, null, 9_000_000L, "p99 needs 1,000");
-    assertEquals(Outcome.NOT_MET, Slo.parse("p99.9<2ms").outcome(few));
-    assertEquals(Outcome.INCONCLUSIVE, Slo.parse("p99.9<4ms").outcome(few));
-    assertEquals(Outcome.NOT_MET, Slo.parse("p99.9<4ms,max<1ms").outcome(few));
+    assertEquals(Outcome.NOT_MET, SloParser.parse("p99.9<2ms").outcome(few));
+    assertEquals(Outcome.INCONCLUSIVE, SloParser.parse("p99.9<4ms").outcome(few));
+    assertEquals(Outcome.NOT_MET, SloParser.parse("p99.9<4ms,max<1ms").outcome(few));
   }
 
   @Test
   void shouldNotSayYesToAP95ThatAnOlderRunDidNotStore() {
     Latency older = new Latency(500_000L, 2_000_000L, 9_000_000L, 50_000_000L, null);
-    assertEquals(Outcome.INCONCLUSIVE, Slo.parse("p95<1h").outcome(older));
-    assertEquals(Outcome.INCONCLUSIVE, Slo.parse("p90<1ms").outcome(older));
-    assertEquals(Outcome.NOT_MET, Slo.parse("p95<400us").outcome(older));
+    assertEquals(Outcome.INCONCLUSIVE, SloParser.parse("p95<1h").outcome(older));
+    assertEquals(Outcome.INCONCLUSIVE, SloParser.parse("p90<1ms").outcome(older));
+    assertEquals(Outcome.NOT_MET, SloParser.parse("p95<400us").outcome(older));
   }
 
   @Test
   void shouldReturnTheMinimumSampleSize() {
-    assertEquals(200, Slo.parse("p90<1s,p95<1s").minCount());
-    assertEquals(1_000, Slo.parse("p50<1s,p99<1s").minCount());
-    assertEquals(10_000, Slo.parse("p99.9<1s,p99<1s").minCount());
+    assertEquals(200, SloParser.parse("p90<1s,p95<1s").minCount());
+    assertEquals(1_000, SloParser.parse("p50<1s,p99<1s").minCount());
+    assertEquals(10_000, SloParser.parse("p99.9<1s,p99<1s").minCount());
   }
 
   @Test
   void shouldReadAsItWasWritten() {
-    assertEquals("p99<2ms,max<=1s", Slo.parse(" p99 < 2000us , max<=1000ms").toString());
+    assertEquals("p99<2ms,max<=1s", SloParser.parse(" p99 < 2000us , max<=1000ms").toString());
   }
 }

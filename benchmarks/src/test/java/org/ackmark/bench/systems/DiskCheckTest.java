@@ -15,7 +15,7 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.probe.PacedCommits;
 import org.ackmark.bench.machine.probe.ProbeSeries;
 import org.ackmark.bench.machine.probe.Slice;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.objective.SloParser;
 import org.ackmark.results.model.Finding;
 import org.ackmark.results.model.Finding.Severity;
 import org.ackmark.results.model.Latency;
@@ -148,7 +148,7 @@ class DiskCheckTest {
     StorageSystem system = Systems.embedded().named("postgres").orElseThrow();
     DiskRequirement need =
         DiskRequirement.of(
-            Optional.of(slo).filter(text -> !text.isEmpty()).map(Slo::parse),
+            Optional.of(slo).filter(text -> !text.isEmpty()).map(SloParser::parse),
             OptionalLong.of(asked),
             Optional.of(system));
     return new DiskCheck(system, system.usual(), need, Optional.of(test), Optional.empty())
@@ -355,7 +355,7 @@ class DiskCheckTest {
       Finding finding) {
     DiskRequirement need =
         DiskRequirement.of(
-            Optional.of(slo).filter(text -> !text.isEmpty()).map(Slo::parse),
+            Optional.of(slo).filter(text -> !text.isEmpty()).map(SloParser::parse),
             perSecond == 0 ? OptionalLong.empty() : OptionalLong.of(perSecond),
             Optional.of(system));
     MeasuredDirectory here = MeasuredDirectory.of(Path.of("."));

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.probe.MixedProbe.Paced;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.objective.SloParser;
 import org.ackmark.bench.profile.WatchedFiles;
 import org.ackmark.bench.profile.WatchedWorkload;
 import org.ackmark.bench.profile.WorkloadScenario;
@@ -82,7 +82,7 @@ class PlayedWorkloadTest {
       throws IOException {
     List<Paced> paced =
         List.of(new Paced(1_000, syncs, syncs, responses), new Paced(512, syncs, syncs, syncs));
-    return new WorkloadCheck(read(FILE), Optional.ofNullable(slo).map(Slo::parse))
+    return new WorkloadCheck(read(FILE), Optional.ofNullable(slo).map(SloParser::parse))
         .judged(
             new WorkloadCheck.Measured(
                 paced,

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.probe.MixedProbe.Paced;
 import org.ackmark.bench.machine.probe.WriteStream;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.objective.SloParser;
 import org.ackmark.bench.profile.FileShape;
 import org.ackmark.bench.profile.WatchedFiles;
 import org.ackmark.bench.profile.WatchedWorkload;
@@ -67,7 +67,7 @@ class WorkloadCheckTest {
     return new WorkloadCheck(
         new WatchedWorkload(
             "db", false, List.of(log), List.of("syncs of folders"), 0, List.of(), 0, null, 0),
-        Optional.ofNullable(slo).map(Slo::parse));
+        Optional.ofNullable(slo).map(SloParser::parse));
   }
 
   private static Measured measured(double slowest, double fastest, Grouped grouped) {

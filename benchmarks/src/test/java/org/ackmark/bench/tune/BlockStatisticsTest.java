@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.results.model.Slo;
 import org.junit.jupiter.api.Test;
 
 class BlockStatisticsTest {

@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.objective.Requirement;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.objective.SloParser;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Slo;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
@@ -93,7 +94,7 @@ class VerificationTest {
 
   @Test
   void shouldNotTakeALongLinkForAnOverload() {
-    Optional<Slo> slo = Optional.of(Slo.parse("max<1s"));
+    Optional<Slo> slo = Optional.of(SloParser.parse("max<1s"));
     Latency stalled = new Latency(81 * MS, 190 * MS, null, 200 * MS, "too few values");
     Latency overloaded = new Latency(140 * MS, 199 * MS, null, 200 * MS, "too few values");
     assertTrue(LoadTestResult.isAllowedStall(200 * MS, stalled, 80 * MS, slo));

@@ -12,7 +12,7 @@ import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.ReplicaTerms.Failures;
 import org.ackmark.bench.objective.Requirement;
-import org.ackmark.bench.objective.Slo;
+import org.ackmark.bench.objective.SloParser;
 import org.ackmark.bench.objective.ZoneTerms;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Zones;
@@ -29,7 +29,7 @@ class ZoneSearchTest {
             .in(new ZoneTerms(Zones.read("three-zones"), Optional.empty()));
     Requirement asked =
         new Requirement(
-            Optional.of(Slo.parse("p50<5ms")),
+            Optional.of(SloParser.parse("p50<5ms")),
             OptionalLong.of(2_000),
             LossBound.NOTHING,
             crash,

@@ -158,4 +158,22 @@ public record Observation(
       throw new IllegalArgumentException("a skipped observation must have no commits or metrics");
     }
   }
+
+  /** Returns the response times of an open-loop load; none if it failed. */
+  public Latency response() {
+    Long p999Ns = ns(Metric.RESPONSE_P999_NS);
+    return new Latency(
+        ns(Metric.RESPONSE_P50_NS),
+        ns(Metric.RESPONSE_P90_NS),
+        ns(Metric.RESPONSE_P95_NS),
+        ns(Metric.RESPONSE_P99_NS),
+        p999Ns,
+        ns(Metric.RESPONSE_MAX_NS),
+        p999Ns == null ? "too few values" : null);
+  }
+
+  private Long ns(Metric metric) {
+    Double value = metrics.get(metric.label());
+    return value == null ? null : value.longValue();
+  }
 }

@@ -16,7 +16,6 @@ import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Run;
 import org.ackmark.results.model.Status;
-import org.ackmark.results.model.StoredObjective;
 import org.ackmark.results.model.Terms;
 
 /**
@@ -87,11 +86,7 @@ public record LoadAnswer(
   }
 
   private Optional<String> shared(Observation trial) {
-    return Sharing.mayExplainMiss(trial, limits().lowestLimitNs());
-  }
-
-  private StoredObjective limits() {
-    return StoredObjective.parse(names.profile().path("slo").asString(""));
+    return Sharing.mayExplainMiss(trial, names.slo().lowestLimitNs());
   }
 
   /**
@@ -108,7 +103,7 @@ public record LoadAnswer(
   private Row telling(List<Row> rates) {
     List<Row> rising = rates.stream().sorted(Comparator.comparingLong(Row::rate)).toList();
     return rising.reversed().stream()
-        .filter(it -> it.sustained() && it.blocks().stream().allMatch(limits()::isMetBy))
+        .filter(it -> it.meets(names.slo()))
         .findFirst()
         .orElse(rising.getFirst());
   }

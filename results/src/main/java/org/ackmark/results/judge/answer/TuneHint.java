@@ -11,11 +11,11 @@ import org.ackmark.results.judge.crash.MeasuredLoad;
 import org.ackmark.results.judge.tradeoff.Tradeoff;
 import org.ackmark.results.model.Links;
 import org.ackmark.results.model.Point;
+import org.ackmark.results.model.Quantile;
 import org.ackmark.results.model.Replication;
 import org.ackmark.results.model.Run;
 import org.ackmark.results.model.TypedCommand;
 import org.ackmark.results.model.Zoning;
-import org.ackmark.results.store.latency.Quantile;
 import org.ackmark.results.text.Shell;
 
 /**

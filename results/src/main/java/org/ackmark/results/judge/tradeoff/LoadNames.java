@@ -8,6 +8,7 @@ import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Replication;
+import org.ackmark.results.model.Slo;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -28,6 +29,11 @@ public record LoadNames(JsonNode profile, List<Point> points) {
   /** Returns whether the load chose its rates, and measured all rows at them in several blocks. */
   public boolean hasLadder() {
     return profile.has(LoadRanking.BLOCKS) && profile.path("ratesPerSecond").isEmpty();
+  }
+
+  /** Returns the objective of the load; {@link Slo#NONE} if it had none. */
+  public Slo slo() {
+    return Slo.stored(profile.path("slo").asString(""));
   }
 
   /** Returns a name such as {@code group 2 of 3 (maxDelay 1 ms, record 4 KiB)}. */

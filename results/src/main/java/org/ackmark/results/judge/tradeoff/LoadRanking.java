@@ -9,12 +9,14 @@ import java.util.Optional;
 import org.ackmark.results.judge.summary.Summary;
 import org.ackmark.results.model.BackgroundPlace;
 import org.ackmark.results.model.Groups;
+import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.results.model.Status;
-import org.ackmark.results.model.StoredObjective;
 import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.stats.RatioFamily;
 
@@ -49,29 +51,35 @@ public record LoadRanking(List<Row> rows, LoadNames names) {
 
     /** Returns the median of the blocks; null if they had too few commits. */
     public Double p99Ns() {
-      return ns(StoredObjective.P99);
+      return ns(Statistic.P99);
     }
 
-    /** Like {@link #p99Ns}, for a statistic such as {@code p50}. */
-    public Double ns(String statistic) {
-      return summary.metrics().get(StoredObjective.metric(statistic));
+    /** Like {@link #p99Ns}, for another statistic. */
+    public Double ns(Statistic statistic) {
+      return summary.metrics().get(statistic.metric().label());
     }
 
     public boolean sustained() {
       return summary.worst() == Status.OK || summary.worst() == Status.DISTURBED;
     }
 
-    /** Returns the p99 values behind the median, by the number of their block. */
-    public Map<Integer, Double> p99NsByBlock() {
-      return nsByBlock(StoredObjective.P99);
+    /** Returns whether it sustained its rate, and every block met the objective. */
+    public boolean meets(Slo slo) {
+      return sustained()
+          && blocks.stream().allMatch(it -> slo.outcome(it.response()) == Outcome.MET);
     }
 
-    /** Like {@link #p99NsByBlock}, for a statistic such as {@code p50}. */
-    public Map<Integer, Double> nsByBlock(String statistic) {
+    /** Returns the p99 values behind the median, by the number of their block. */
+    public Map<Integer, Double> p99NsByBlock() {
+      return nsByBlock(Statistic.P99);
+    }
+
+    /** Like {@link #p99NsByBlock}, for another statistic. */
+    public Map<Integer, Double> nsByBlock(Statistic statistic) {
       List<Observation> used = Summary.used(blocks);
       Map<Integer, Double> values = new HashMap<>();
       for (int block = 0; block < blocks.size(); block++) {
-        Double ns = blocks.get(block).metrics().get(StoredObjective.metric(statistic));
+        Double ns = blocks.get(block).metrics().get(statistic.metric().label());
         if (ns != null && used.contains(blocks.get(block))) {
           values.put(block, ns);
         }

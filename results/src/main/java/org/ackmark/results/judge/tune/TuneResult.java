@@ -13,7 +13,8 @@ import org.ackmark.results.judge.crash.LossBound;
 import org.ackmark.results.judge.tune.TunedSetting.Place;
 import org.ackmark.results.model.Checks;
 import org.ackmark.results.model.Objective.Outcome;
-import org.ackmark.results.model.StoredObjective;
+import org.ackmark.results.model.Slo;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.results.store.RunDirectory;
 
 /**
@@ -106,7 +107,7 @@ public record TuneResult(
 
   /** Version 1.4.0 also recommended a setting whose plan misses the objective. */
   private TuneResult heldToItsPlan() {
-    if (planNs == null || StoredObjective.parse(bounds).allows(planNs)) {
+    if (planNs == null || Slo.stored(bounds).allows(planNs)) {
       return this;
     }
     String why = TuneWords.planTooHigh(planNs);
@@ -126,16 +127,14 @@ public record TuneResult(
   }
 
   /** Returns the limits that charts draw. A run that has only the p99 of its settings gets that. */
-  public StoredObjective plotted() {
-    StoredObjective objective = StoredObjective.parse(bounds);
+  public Slo drawnObjective() {
+    Slo objective = Slo.stored(bounds);
     boolean known =
-        best().time(objective.statistic()).isPresent()
+        best().time(objective.plotted().label()).isPresent()
             && curves.stream()
                 .flatMap(it -> it.points().stream())
                 .allMatch(it -> it.limitedNs() != null);
-    return known || objective.statistic().equals(StoredObjective.P99)
-        ? objective
-        : StoredObjective.parse("");
+    return known || objective.plotted() == Statistic.P99 ? objective : Slo.NONE;
   }
 
   /** Returns the recommended setting, or the one that comes nearest. */

@@ -14,8 +14,8 @@ import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Replication;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Status;
-import org.ackmark.results.model.StoredObjective;
 import org.ackmark.results.model.Terms;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
@@ -28,7 +28,7 @@ final class CurveTable {
   private final List<Observation> observations;
   private final LossEvidence evidence;
   private final List<LoadCurve> curves;
-  private final StoredObjective objective;
+  private final Slo objective;
 
   private record Line(boolean isRate, String title, Function<LoadCurve, String> cell) {}
 
@@ -37,7 +37,7 @@ final class CurveTable {
     this.observations = observations;
     this.evidence = evidence;
     this.curves = LoadCurve.of(names, observations);
-    this.objective = StoredObjective.parse(names.profile().path("slo").asString(""));
+    this.objective = names.slo();
   }
 
   /** Returns the table; with {@code verbose} also all that is known of each rate. */
@@ -116,13 +116,11 @@ final class CurveTable {
               : "missed %s/%s".formatted(missed, step.blocks().size());
     }
     String time = step.summary().mark().sign().strip() + Quantities.time(step.p99Ns());
-    if (objective.limitsNs().isEmpty()) {
+    if (objective.terms().isEmpty()) {
       return time;
     }
     return time
-        + (!dropsSyncs(curve) && step.blocks().stream().allMatch(objective::isMetBy)
-            ? MEETS
-            : " ".repeat(MEETS.length()));
+        + (!dropsSyncs(curve) && step.meets(objective) ? MEETS : " ".repeat(MEETS.length()));
   }
 
   private static String limit(LoadCurve curve) {
@@ -148,12 +146,12 @@ final class CurveTable {
 
   private Document notes() {
     Document text = new Document();
-    if (!objective.limitsNs().isEmpty()) {
+    if (!objective.terms().isEmpty()) {
       text.beside(
           "  ",
           MEETS.strip()
               + ": every block met "
-              + names.profile().path("slo").asString("")
+              + objective
               + ". The highest rate ignores that limit.");
     }
     if (curves.stream().anyMatch(this::dropsSyncs)) {

@@ -8,8 +8,8 @@ import org.ackmark.results.judge.summary.Summary;
 import org.ackmark.results.judge.summary.Throughput;
 import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Quantile;
 import org.ackmark.results.model.Quantities;
-import org.ackmark.results.store.latency.Quantile;
 import org.ackmark.results.text.Columns;
 
 /** The column of a metric that has a heading, for the terminal, the report and their legends. */

@@ -9,6 +9,7 @@ import org.HdrHistogram.AbstractHistogram;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 import org.ackmark.results.model.Latency;
+import org.ackmark.results.model.Quantile;
 
 /**
  * A latency histogram that covers 1 ns to 1 hour with 3 significant digits. A longer latency is

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 import org.ackmark.results.judge.tune.KnobCurve;
 import org.ackmark.results.judge.tune.KnobCurve.Point;
 import org.ackmark.results.model.Quantities;
-import org.ackmark.results.model.StoredObjective;
+import org.ackmark.results.model.Slo;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.results.show.report.plot.Axis;
 import org.ackmark.results.show.report.plot.LinePlot;
 import org.ackmark.results.show.report.plot.Picture;
@@ -24,10 +25,10 @@ final class KnobChart extends Chart<KnobChart.Panel> {
   private static final double HEIGHT = 216;
 
   /** A curve of a search. */
-  record Panel(KnobCurve curve, StoredObjective objective) {
+  record Panel(KnobCurve curve, Slo objective) {
     /** Returns the statistic that the objective limits. */
     long ns(Point point) {
-      return objective.statistic().equals(StoredObjective.P99) ? point.p99Ns() : point.limitedNs();
+      return objective.plotted() == Statistic.P99 ? point.p99Ns() : point.limitedNs();
     }
 
     List<Point> points() {
@@ -47,7 +48,7 @@ final class KnobChart extends Chart<KnobChart.Panel> {
   @Override
   public List<Panel> panels(RunView run) {
     return run.tuned().stream()
-        .flatMap(result -> result.curves().stream().map(c -> new Panel(c, result.plotted())))
+        .flatMap(result -> result.curves().stream().map(c -> new Panel(c, result.drawnObjective())))
         .toList();
   }
 
@@ -58,7 +59,7 @@ final class KnobChart extends Chart<KnobChart.Panel> {
     Point high = panel.points().stream().max(Comparator.comparingLong(panel::ns)).orElseThrow();
     return "The %s ranges from %s with %s %s to %s with %s"
         .formatted(
-            panel.objective.statistic(),
+            panel.objective.plotted().label(),
             Quantities.time(panel.ns(low)),
             panel.curve.knob(),
             low.label(),
@@ -73,7 +74,7 @@ final class KnobChart extends Chart<KnobChart.Panel> {
         .text("knob", _ -> panel.curve().knob())
         .text("value", Point::label)
         .number("p50", point -> Quantities.time(point.p50Ns()))
-        .number(panel.objective.statistic(), point -> Quantities.time(panel.ns(point)))
+        .number(panel.objective.plotted().label(), point -> Quantities.time(panel.ns(point)))
         .number("trials", point -> Integer.toString(point.trials()))
         .text("remark", point -> point.chosen() ? "chosen" : point.held() ? "" : "missed its rate");
   }
@@ -87,7 +88,7 @@ final class KnobChart extends Chart<KnobChart.Panel> {
 
   private static LinePlot plot(Panel panel) {
     KnobCurve curve = panel.curve();
-    String statistic = panel.objective.statistic();
+    String statistic = panel.objective.plotted().label();
     Axis values = Axis.settings(curve.knob(), panel.points(), Point::label, Point::value);
     String subtitle = "at " + Quantities.number(curve.ratePerSecond()) + " commits/s";
     LinePlot plot =
@@ -120,6 +121,6 @@ final class KnobChart extends Chart<KnobChart.Panel> {
       double x = values.tick(panel.points().indexOf(point));
       plot.ring(x, (double) panel.ns(point), "chosen: " + point.label());
     }
-    return plot.objective(statistic, panel.objective.limitNs());
+    return plot.objective(statistic, panel.objective.limitNs(panel.objective.plotted()));
   }
 }

@@ -9,8 +9,8 @@ import org.ackmark.results.judge.tradeoff.LoadNames;
 import org.ackmark.results.judge.tradeoff.LoadRanking.Row;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.results.model.Status;
-import org.ackmark.results.model.StoredObjective;
 import org.ackmark.results.show.report.plot.Axis;
 import org.ackmark.results.show.report.plot.LinePlot;
 import org.ackmark.results.show.report.plot.LinePlot.Spread;
@@ -29,12 +29,9 @@ final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
 
   /** The lines of one run. */
   record Curves(List<LoadCurve> all, LoadNames names, String sentence) {
-    StoredObjective objective() {
-      return StoredObjective.parse(names.profile().path("slo").asString(""));
-    }
 
-    List<String> statistics() {
-      return Stream.of(objective().statistic(), StoredObjective.P99, "p50").distinct().toList();
+    List<Statistic> statistics() {
+      return Stream.of(names.slo().plotted(), Statistic.P99, Statistic.P50).distinct().toList();
     }
 
     SeriesStyle style(LoadCurve curve) {
@@ -42,7 +39,7 @@ final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
     }
 
     /** The latency of an overloaded log only tells how long it was measured. */
-    List<Row> drawn(LoadCurve curve, String statistic) {
+    List<Row> drawn(LoadCurve curve, Statistic statistic) {
       long highest = curve.highest().map(Row::rate).orElse(0L);
       return (names.hasLadder() ? curve.ladder() : curve.steps())
           .stream().filter(it -> it.rate() <= highest && it.ns(statistic) != null).toList();
@@ -87,7 +84,7 @@ final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
                 .toList())
         .text("log", Step::name)
         .number("offered/s", step -> Quantities.rate(step.row.rate()))
-        .number("p50", step -> Quantities.time(step.row.ns("p50")))
+        .number("p50", step -> Quantities.time(step.row.ns(Statistic.P50)))
         .number("p99", step -> Quantities.time(step.row.p99Ns()))
         .number("blocks", step -> Integer.toString(step.row.blocks().size()))
         .text("status", step -> Words.status(step.row.summary().mark()));
@@ -129,10 +126,11 @@ final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
     return curve.name() + fate + "; promises to survive " + curve.point().guarantee().label();
   }
 
-  private static LinePlot plot(Curves curves, String statistic) {
+  private static LinePlot plot(Curves curves, Statistic statistic) {
     Axis rates = new Axis(Spacing.LOGARITHMIC, "offered commits/s", Quantities::roundRate);
     LinePlot plot =
-        new LinePlot(statistic + " response time", "", rates, Axis.latency("response"), HEIGHT);
+        new LinePlot(
+            statistic.label() + " response time", "", rates, Axis.latency("response"), HEIGHT);
     for (LoadCurve curve : curves.all) {
       SeriesStyle style = curves.style(curve);
       List<Row> steps = curves.drawn(curve, statistic);
@@ -144,20 +142,21 @@ final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
       plot.band(style, steps.stream().map(step -> spread(step, statistic)).toList())
           .line("", style, "", steps.stream().map(step -> spot(curve, step, statistic)));
     }
-    return plot.objective(statistic, curves.objective().limitsNs().get(statistic));
+    return plot.objective(statistic.label(), curves.names.slo().limitNs(statistic));
   }
 
-  private static Spread spread(Row step, String statistic) {
+  private static Spread spread(Row step, Statistic statistic) {
     DoubleSummaryStatistics ns =
         step.nsByBlock(statistic).values().stream().mapToDouble(it -> it).summaryStatistics();
     return new Spread((double) step.rate(), ns.getMin(), ns.getMax());
   }
 
-  private static Spot spot(LoadCurve curve, Row step, String statistic) {
+  private static Spot spot(LoadCurve curve, Row step, Statistic statistic) {
     Double ns = step.ns(statistic);
     String tooltip =
         "%s%s: %s %s"
-            .formatted(curve.name(), step.point().offeredWords(), statistic, Quantities.time(ns));
+            .formatted(
+                curve.name(), step.point().offeredWords(), statistic.label(), Quantities.time(ns));
     return new Spot((double) step.rate(), ns, step.summary().mark() != Status.OK, tooltip);
   }
 }

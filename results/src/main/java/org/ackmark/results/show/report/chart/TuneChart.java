@@ -2,6 +2,7 @@ package org.ackmark.results.show.report.chart;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.tune.TuneResult;
 import org.ackmark.results.judge.tune.TuneWords;
@@ -9,7 +10,7 @@ import org.ackmark.results.judge.tune.TunedSetting;
 import org.ackmark.results.judge.tune.TunedSetting.Place;
 import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Quantities;
-import org.ackmark.results.model.StoredObjective;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.show.report.plot.Axis;
 import org.ackmark.results.show.report.plot.Lane;
 import org.ackmark.results.show.report.plot.LanePlot;
@@ -54,7 +55,7 @@ final class TuneChart extends Chart<TuneResult> {
 
   /** Returns the measured settings, by smallest allowed loss and then fastest first. */
   private static List<TunedSetting> measured(TuneResult result) {
-    String statistic = result.plotted().statistic();
+    String statistic = result.drawnObjective().plotted().label();
     return result.notable().stream()
         .filter(setting -> setting.time(statistic).isPresent())
         .sorted(
@@ -90,10 +91,11 @@ final class TuneChart extends Chart<TuneResult> {
   @Override
   public Picture picture(List<TuneResult> panels, AllRuns<TuneResult> all) {
     TuneResult result = panels.getFirst();
-    StoredObjective objective = result.plotted();
+    Slo objective = result.drawnObjective();
     double limit =
-        objective.limitNs() == null ? Double.POSITIVE_INFINITY : objective.limitNs().doubleValue();
-    Axis times = Axis.latency(objective.statistic() + " response time");
+        Objects.requireNonNullElse(
+            objective.limitNs(objective.plotted()), Double.POSITIVE_INFINITY);
+    Axis times = Axis.latency(objective.plotted().label() + " response time");
     LanePlot<TunedSetting> plot =
         new LanePlot<>(
             measured(result),
@@ -106,7 +108,7 @@ final class TuneChart extends Chart<TuneResult> {
   }
 
   private static void mark(TuneResult result, TunedSetting setting, Lane lane) {
-    TunedSetting.Time time = setting.time(result.plotted().statistic()).orElseThrow();
+    TunedSetting.Time time = setting.time(result.drawnObjective().plotted().label()).orElseThrow();
     boolean best = setting.equals(result.best());
     if (time.lowNs() != null) {
       lane.interval("interval", time.lowNs().doubleValue(), time.highNs().doubleValue());

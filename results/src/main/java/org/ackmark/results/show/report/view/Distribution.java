@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import org.ackmark.results.model.Quantile;
 import org.ackmark.results.store.latency.LatencyHistogram;
-import org.ackmark.results.store.latency.Quantile;
 
 /**
  * The latency distribution of one benchmark configuration, as a list of quantiles. The list starts

@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.ackmark.results.judge.summary.Summary;
 import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Quantile;
 import org.ackmark.results.model.ResultsException;
 import org.ackmark.results.store.RunDirectory;
 import org.ackmark.results.store.latency.HistogramFiles;
 import org.ackmark.results.store.latency.LatencyHistogram;
 import org.ackmark.results.store.latency.LatencyInterval;
-import org.ackmark.results.store.latency.Quantile;
 import org.ackmark.results.store.latency.Timing;
 
 /**

@@ -1,18 +1,15 @@
-package org.ackmark.bench.objective;
+package org.ackmark.results.model;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.bench.input.NearestForm;
-import org.ackmark.bench.input.NearestName;
-import org.ackmark.bench.input.Quantity;
-import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Objective.Outcome;
-import org.ackmark.results.store.latency.Quantile;
 
 /**
  * A service-level objective: upper bounds for response times, such as {@code p99<2ms,max<50ms}.
@@ -21,31 +18,52 @@ import org.ackmark.results.store.latency.Quantile;
  * @param terms the bounds, all of which must hold
  */
 public record Slo(List<Term> terms) {
-  /** A comma between digits belongs to a number, except in {@code lose 0,20k/s}. */
-  static final Pattern SEPARATOR = Pattern.compile("(?i)(?<![0-9]),|,(?![0-9])|(?<=lose {1,9}0),");
+  /** The objective of a load that has none. Every response time meets it. */
+  public static final Slo NONE = new Slo(List.of());
 
-  private static final Pattern PERCENTILE = Pattern.compile("[pP][0-9]{1,2}(?:\\.[0-9]+)?");
-  private static final Pattern TERM = Pattern.compile("\\s*([A-Za-z0-9.]*)\\s*<(=?)\\s*(.*?)\\s*");
+  private static final Pattern STORED =
+      Pattern.compile("(p[0-9.]+|max)<(=?)([0-9]+(?:\\.[0-9]+)?)(ns|us|ms|s|min|h)\\b");
+  private static final Map<String, Long> UNIT_NS =
+      Map.of(
+          "ns",
+          1L,
+          "us",
+          1_000L,
+          "ms",
+          1_000_000L,
+          "s",
+          1_000_000_000L,
+          "min",
+          60_000_000_000L,
+          "h",
+          3_600_000_000_000L);
 
   /** The statistic of a latency distribution that a term bounds. */
   public enum Statistic {
-    P50("p50", Quantile.P50),
-    P90("p90", Quantile.P90),
-    P95("p95", Quantile.P95),
-    P99("p99", Quantile.P99),
-    P999("p99.9", Quantile.P999),
-    MAX("max", null);
+    P50("p50", Quantile.P50, Metric.RESPONSE_P50_NS),
+    P90("p90", Quantile.P90, Metric.RESPONSE_P90_NS),
+    P95("p95", Quantile.P95, Metric.RESPONSE_P95_NS),
+    P99("p99", Quantile.P99, Metric.RESPONSE_P99_NS),
+    P999("p99.9", Quantile.P999, Metric.RESPONSE_P999_NS),
+    MAX("max", null, Metric.RESPONSE_MAX_NS);
 
     private final String label;
     private final Quantile quantile; // null for the maximum
+    private final Metric metric;
 
-    Statistic(String label, Quantile quantile) {
+    Statistic(String label, Quantile quantile, Metric metric) {
       this.label = label;
       this.quantile = quantile;
+      this.metric = metric;
     }
 
     public String label() {
       return label;
+    }
+
+    /** Returns the metric that holds this statistic of the response time. */
+    public Metric metric() {
+      return metric;
     }
 
     /** Returns the share of all values that are at most this statistic, such as 0.99. */
@@ -72,11 +90,7 @@ public record Slo(List<Term> terms) {
       };
     }
 
-    private static List<String> labels() {
-      return Arrays.stream(values()).map(Statistic::label).toList();
-    }
-
-    private static Optional<Statistic> labelled(String label) {
+    public static Optional<Statistic> labelled(String label) {
       return Arrays.stream(values()).filter(f -> f.label.equalsIgnoreCase(label)).findFirst();
     }
   }
@@ -106,7 +120,12 @@ public record Slo(List<Term> terms) {
 
     @Override
     public String toString() {
-      return statistic.label() + sign() + Quantity.ofNs(limitNs);
+      Map.Entry<String, Long> unit =
+          UNIT_NS.entrySet().stream()
+              .filter(it -> limitNs % it.getValue() == 0)
+              .max(Map.Entry.comparingByValue())
+              .orElseThrow();
+      return statistic.label() + sign() + limitNs / unit.getValue() + unit.getKey();
     }
 
     public String sign() {
@@ -115,48 +134,18 @@ public record Slo(List<Term> terms) {
   }
 
   /**
-   * Parses an objective.
-   *
-   * @throws IllegalArgumentException whose message continues a sentence that begins with the
-   *     option's name
+   * Reads the bounds that {@link #toString} wrote, also from a text with other clauses. Null and a
+   * text without bounds give {@link #NONE}.
    */
-  public static Slo parse(String text) {
-    Stream<String> parts = Arrays.stream(SEPARATOR.split(text, -1));
-    return new Slo(parts.map(part -> NearestForm.ofBound(part, Slo::term)).toList());
+  public static Slo stored(String text) {
+    return new Slo(
+        STORED.matcher(Objects.requireNonNullElse(text, "")).results().flatMap(Slo::term).toList());
   }
 
-  private static Term term(String text) {
-    Matcher matcher = TERM.matcher(text.replaceAll("\\h", " ").replace("\u2264", "<="));
-    if (!matcher.matches()) {
-      throw new IllegalArgumentException(
-          "must be a comma-separated list of limits such as p99<2ms, not '" + text.strip() + "'");
-    }
-    String name = matcher.group(1);
-    Statistic statistic = Statistic.labelled(name).orElseThrow(() -> unknown(name));
-    return new Term(statistic, limitNs(statistic, matcher.group(3)), !matcher.group(2).isEmpty());
-  }
-
-  /** An unsupported percentile is not a typo, so it gets no suggestion. */
-  private static IllegalArgumentException unknown(String name) {
-    String help =
-        PERCENTILE.matcher(name).matches()
-            ? "only " + String.join(", ", Statistic.labels()) + " are supported"
-            : NearestName.hint(name, Statistic.labels());
-    return new IllegalArgumentException("has unsupported statistic '" + name + "'; " + help);
-  }
-
-  private static long limitNs(Statistic statistic, String text) {
-    try {
-      long ns = Quantity.ns(text);
-      if (ns > 0) {
-        return ns;
-      }
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(
-          "has an invalid " + statistic.label() + " limit: the value " + e.getMessage(), e);
-    }
-    throw new IllegalArgumentException(
-        "has an invalid " + statistic.label() + " limit: the value must not be 0");
+  private static Stream<Term> term(MatchResult bound) {
+    long ns = Math.round(Double.parseDouble(bound.group(3)) * UNIT_NS.get(bound.group(4)));
+    return Statistic.labelled(bound.group(1)).stream()
+        .map(statistic -> new Term(statistic, ns, !bound.group(2).isEmpty()));
   }
 
   public Outcome outcome(Latency response) {
@@ -179,7 +168,28 @@ public record Slo(List<Term> terms) {
     return terms.stream().mapToLong(term -> term.statistic().minCount()).max().orElse(1);
   }
 
-  /** Returns the lowest of its limits. */
+  /** Returns whether none of these times, given by the label of their statistic, breaks a bound. */
+  public boolean allows(Map<String, Long> ns) {
+    return terms.stream().allMatch(it -> it.allows(ns.getOrDefault(it.statistic().label(), 0L)));
+  }
+
+  /** Returns the statistic that charts show: the p99, unless only others are limited. */
+  public Statistic plotted() {
+    return terms.isEmpty() || statistics().contains(Statistic.P99)
+        ? Statistic.P99
+        : terms.getFirst().statistic();
+  }
+
+  /** Returns the lowest limit of a statistic; null if it has none. */
+  public Double limitNs(Statistic statistic) {
+    return terms.stream()
+        .filter(it -> it.statistic() == statistic)
+        .map(it -> (double) it.limitNs())
+        .min(Double::compare)
+        .orElse(null);
+  }
+
+  /** Returns the lowest of its limits; {@link Long#MAX_VALUE} if it has none. */
   public long lowestLimitNs() {
     return terms.stream().mapToLong(Term::limitNs).min().orElse(Long.MAX_VALUE);
   }

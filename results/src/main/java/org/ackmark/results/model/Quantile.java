@@ -1,4 +1,4 @@
-package org.ackmark.results.store.latency;
+package org.ackmark.results.model;
 
 /**
  * The latency percentiles that are reported, and the minimum number of samples needed to estimate
@@ -35,7 +35,7 @@ public enum Quantile {
     return MIN_EXCEEDANCES * 1000L / (1000 - perMille);
   }
 
-  double percentile() {
+  public double percentile() {
     return perMille / 10.0;
   }
 }

@@ -3,11 +3,12 @@ package org.ackmark.results.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import org.ackmark.results.model.Slo.Statistic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class StoredObjectiveTest {
+class StoredSloTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -20,14 +21,22 @@ class StoredObjectiveTest {
       })
   void shouldNotTakeTheLimitOfAnotherStatistic(
       String text, String statistic, double limitNs, String metric) {
-    StoredObjective objective = StoredObjective.parse(text);
-    assertEquals(statistic, objective.statistic());
-    assertEquals(limitNs, objective.limitNs());
-    assertEquals(metric, StoredObjective.metric(statistic));
+    Slo objective = Slo.stored(text);
+    assertEquals(statistic, objective.plotted().label());
+    assertEquals(limitNs, objective.limitNs(objective.plotted()));
+    assertEquals(metric, objective.plotted().metric().label());
   }
 
   @Test
   void shouldHaveNoLimitWithoutAnObjective() {
-    assertNull(StoredObjective.parse(null).limitNs());
+    assertNull(Slo.stored(null).limitNs(Statistic.P99));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"p99<=2ms, MET", "p99<2ms, NOT_MET"})
+  void shouldNotForgetThatABoundIsInclusive(String text, Objective.Outcome expected) {
+    Slo slo = Slo.stored(text + ",500/s,lose 10ms");
+    assertEquals(text, slo.toString());
+    assertEquals(expected, slo.outcome(new Latency(1L, 2_000_000L, null, 3_000_000L, "few")));
   }
 }
