@@ -1,19 +1,21 @@
 package org.ackmark.bench.analysis;
 
-import picocli.CommandLine.Command;
+import java.util.List;
 
 /**
  * Registers the commands that analyse saved benchmark results, such as {@code compare} and {@code
  * report}.
  */
-@Command(
-    subcommands = {
-      CompareCommand.class,
-      GateCommand.class,
-      BaselineCommand.class,
-      ExportCommand.class,
-      HistoryCommand.class,
-      MachinesCommand.class,
-      ReportCommand.class
-    })
-public final class AnalysisCommands {}
+public final class AnalysisCommands {
+  public static final List<Class<?>> ALL =
+      List.of(
+          CompareCommand.class,
+          GateCommand.class,
+          BaselineCommand.class,
+          ExportCommand.class,
+          HistoryCommand.class,
+          MachinesCommand.class,
+          ReportCommand.class);
+
+  private AnalysisCommands() {}
+}

@@ -36,26 +36,12 @@ import org.ackmark.results.text.Document;
 import org.ackmark.wal.spi.LogProvider;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 
 @Command(
     name = "ackmark",
     description = "Measure the cost and the durability of acknowledged writes on this machine.",
-    subcommands = {
-      RunCommand.class,
-      LoadCommand.class,
-      TuneCommand.class,
-      CrashCommand.class,
-      DoctorCommand.class,
-      ProbeCommand.class,
-      QuorumCommand.class,
-      WatchCommand.class,
-      DumpCommand.class,
-      PackageCommand.class,
-      JmhCommand.class
-    },
     modelTransformer = CommandList.class,
     versionProvider = Ackmark.Version.class,
     footer = {
@@ -72,16 +58,34 @@ import picocli.CommandLine.ParseResult;
       "    6  acknowledged data was lost in violation of the durability guarantee",
       "  130  interrupted; the results so far are saved"
     })
-public final class Ackmark extends CommandGroup implements RunCommand.LossList {
-
-  @Mixin SystemsCommands systems;
-  @Mixin AnalysisCommands analysis;
+public final class Ackmark extends CommandGroup
+    implements CommandLines.Program, RunCommand.LossList {
+  private static final List<Class<?>> COMMANDS =
+      List.of(
+          RunCommand.class,
+          LoadCommand.class,
+          TuneCommand.class,
+          CrashCommand.class,
+          DoctorCommand.class,
+          ProbeCommand.class,
+          QuorumCommand.class,
+          WatchCommand.class,
+          DumpCommand.class,
+          PackageCommand.class,
+          JmhCommand.class);
 
   @Option(
       names = {"-V", "--version"},
       versionHelp = true,
       description = "Show the version.")
   boolean version;
+
+  @Override
+  public List<Class<?>> commands() {
+    return Stream.of(COMMANDS, SystemsCommands.ALL, AnalysisCommands.ALL)
+        .flatMap(List::stream)
+        .toList();
+  }
 
   @Override
   public Document lossesOf(List<LogProvider> logs) {
@@ -126,7 +130,7 @@ public final class Ackmark extends CommandGroup implements RunCommand.LossList {
         return CiJob.run(terminal, words.subList(1, words.size()));
       }
       return new CommandLines(Ackmark.class, terminal)
-          .create()
+          .createFor(words)
           .setExecutionStrategy(parsed -> {
             if (standard instanceof StandardOutput own && loadsLogs(parsed)) {
               own.reserve();

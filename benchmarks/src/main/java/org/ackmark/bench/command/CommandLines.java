@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.ackmark.bench.process.TerminalWidth;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.IFactory;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
@@ -27,9 +28,26 @@ public record CommandLines(Class<?> root, Terminal terminal) {
           "5", "the command failed; --verbose shows the stack trace",
           "130", "interrupted");
 
+  /** A root that lists its commands here, because picocli would model all in an annotation. */
+  public interface Program {
+    List<Class<?>> commands();
+  }
+
   /** Returns a parser with new commands, whose options all have their defaults. */
   public CommandLine create() {
+    return createFor(List.of());
+  }
+
+  /**
+   * Like {@link #create}, but only with the command that the first word names, if it names one.
+   * That saves the reflection on all others.
+   */
+  public CommandLine createFor(List<String> words) {
     CommandLine line = new CommandLine(root, new Commands());
+    if (line.getCommand() instanceof Program program) {
+      needed(program.commands(), words)
+          .forEach(type -> line.addSubcommand(new CommandLine(type, line.getFactory())));
+    }
     line.setExpandAtFiles(false);
     line.getSubcommands().values().forEach(CommandLines::completeHelp);
     prepare(line);
@@ -41,6 +59,14 @@ public record CommandLines(Class<?> root, Terminal terminal) {
     line.setParameterExceptionHandler(errors);
     line.setExecutionExceptionHandler(errors);
     return line;
+  }
+
+  private static List<Class<?>> needed(List<Class<?>> all, List<String> words) {
+    return all.stream()
+        .filter(type -> words.indexOf(type.getAnnotation(Command.class).name()) == 0)
+        .findFirst()
+        .<List<Class<?>>>map(List::of)
+        .orElse(all);
   }
 
   private static void prepare(CommandLine line) {

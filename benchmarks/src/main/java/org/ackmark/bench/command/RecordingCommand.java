@@ -186,7 +186,7 @@ public abstract class RecordingCommand extends ResultCommand {
 
   private ParseResult parsed(List<String> line) {
     return commandLines
-        .create()
+        .createFor(line)
         .parseArgs(line.toArray(String[]::new))
         .asCommandLineList()
         .getLast()

@@ -75,10 +75,14 @@ record UnknownWord(CommandSpec command) {
     if (!first.startsWith("-")) {
       return Optional.of(question(program() + " " + meant));
     }
+    CommandSpec all = // the parser may have only the command that was named
+        command.userObject() instanceof AckmarkCommand own
+            ? own.commandLines.create().getCommandSpec()
+            : command.root();
     List<String> owners =
         MAIN_COMMANDS.stream()
             .filter(name ->
-                Optional.ofNullable(command.root().subcommands().get(name))
+                Optional.ofNullable(all.subcommands().get(name))
                     .filter(line -> has(line.getCommandSpec(), first))
                     .isPresent())
             .map(name -> "'" + program() + " " + name + "'")

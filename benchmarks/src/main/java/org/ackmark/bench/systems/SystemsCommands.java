@@ -1,10 +1,14 @@
 package org.ackmark.bench.systems;
 
-import picocli.CommandLine.Command;
+import java.util.List;
 
 /**
  * Registers the commands for third-party storage systems: {@code explain}, {@code systems} and
  * {@code check}.
  */
-@Command(subcommands = {ExplainCommand.class, SystemsCommand.class, DiskCheckCommand.class})
-public final class SystemsCommands {}
+public final class SystemsCommands {
+  public static final List<Class<?>> ALL =
+      List.of(ExplainCommand.class, SystemsCommand.class, DiskCheckCommand.class);
+
+  private SystemsCommands() {}
+}

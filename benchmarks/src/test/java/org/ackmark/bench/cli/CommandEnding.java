@@ -38,7 +38,7 @@ final class CommandEnding {
     }
     Object command =
         new CommandLines(Ackmark.class, terminal)
-            .create()
+            .createFor(List.of(words))
             .parseArgs(words)
             .asCommandLineList()
             .getLast()

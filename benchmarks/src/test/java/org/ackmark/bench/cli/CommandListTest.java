@@ -3,11 +3,27 @@ package org.ackmark.bench.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.ackmark.bench.command.CommandLines;
 import org.ackmark.bench.command.Terminal;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 class CommandListTest {
+  @Test
+  void shouldNotModelOtherCommandsThanTheNamedOneNorChangeItsHelp() {
+    CommandLines lines =
+        new CommandLines(Ackmark.class, new Terminal(System.out, System.err, List.of()));
+    Map<String, CommandLine> all = lines.create().getSubcommands();
+    all.forEach((name, amongAll) -> {
+      Map<String, CommandLine> alone = lines.createFor(List.of(name, "run")).getSubcommands();
+      assertEquals(Set.of(name), alone.keySet());
+      assertEquals(amongAll.getUsageMessage(), alone.get(name).getUsageMessage());
+    });
+    assertEquals(all.keySet(), lines.createFor(List.of("exprot", "run")).getSubcommands().keySet());
+  }
+
   @Test
   void shouldListEachCommandOnceAndTheFirstToTryOnTop() {
     List<String> listed =
