@@ -21,8 +21,8 @@ import org.ackmark.results.store.json.JsonReader;
 
 /**
  * The file in a stored run which says that a person accepted its level. Each line is the {@link
- * PointName} of a benchmark. An empty file, as version 1.0.0 wrote it, stands for all. A plain file
- * of JMH has it beside itself, as in {@code 2026-01-31.json.accepted}.
+ * PointName} of a benchmark. An empty file stands for all. A plain file of JMH has it beside
+ * itself, as in {@code 2026-01-31.json.accepted}.
  */
 final class AcceptedFile {
   private static final String NAME = "accepted";
@@ -59,7 +59,7 @@ final class AcceptedFile {
             .lines()
             .map(String::strip)
             .toList();
-    // Version 1.0.0 never read the file, so it may hold a person's remark.
+    // Any other line is a person's remark.
     return Optional.of(
         lines.stream().filter(it -> it.contains("/variant=")).collect(Collectors.toSet()));
   }

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import org.ackmark.results.judge.gate.DeclaredGuarantees;
 import org.ackmark.results.model.Groups;
 import org.ackmark.results.model.Observation;
+import org.ackmark.results.store.ReleaseHabits;
 import org.ackmark.results.store.StoredRun;
 
 /**
@@ -16,9 +17,6 @@ import org.ackmark.results.store.StoredRun;
  * no promotion lowers them. All series of a name count, because another guarantee starts a new one.
  */
 public final class HeldGuarantees {
-  /** Before this minor version of the schema, each stored run replaced the earlier guarantees. */
-  private static final int NEEDS_ACCEPTANCE = 11;
-
   private HeldGuarantees() {}
 
   /** Blocks while it reads the stored runs, and throws a {@code ResultsException} if it can't. */
@@ -42,8 +40,7 @@ public final class HeldGuarantees {
               .filter(it -> newProfile || sameProfile.test(other) || it.ofThirdParty())
               .toList();
       Map<List<Object>, List<Observation>> found = Groups.by(own, DeclaredGuarantees::benchmark);
-      if (AcceptedFile.exists(other.path())
-          || other.run().schemaVersion().minor() < NEEDS_ACCEPTANCE) {
+      if (AcceptedFile.exists(other.path()) || ReleaseHabits.replacedGuarantees(other.run())) {
         held.keySet().removeAll(found.keySet());
       }
       found.forEach((benchmark, blocks) ->

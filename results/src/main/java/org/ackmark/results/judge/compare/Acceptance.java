@@ -9,7 +9,7 @@ import org.ackmark.results.model.PointName;
  * A person's decision that a run is the new reference.
  *
  * @param run its index in the series
- * @param benchmarks their {@link PointName}s; empty for all, as version 1.0.0 accepted them
+ * @param benchmarks their {@link PointName}s; empty for all
  */
 public record Acceptance(int run, Set<String> benchmarks) {
   public Acceptance {

@@ -14,6 +14,7 @@ import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.stats.BenchmarkTrack;
 import org.ackmark.results.stats.Standing;
+import org.ackmark.results.store.ReleaseHabits;
 import org.ackmark.results.store.StoredRun;
 
 /**
@@ -22,9 +23,6 @@ import org.ackmark.results.store.StoredRun;
  * order of the runs counts, never their dates. Immutable.
  */
 public final class GateReplay {
-  /** The minor version of the schema since which jobs promote failed runs. */
-  private static final int STORES_FAILED_RUNS = 8;
-
   final List<StoredRun> runs;
   final List<Acceptance> accepted;
   final Margins margins;
@@ -137,13 +135,13 @@ public final class GateReplay {
     measured.forEach(it -> it.end(run));
   }
 
-  /** In what earlier versions stored, a fast first run counts as luck. */
+  /** Where only passes were promoted, a fast first run counts as luck. */
   private boolean wasJudgedByForks(int index) {
     StoredRun run = runs.get(index);
     return index > 0
         && index < UnpairedComparison.MIN_RUNS
         && hasForks(run)
-        && run.run().schemaVersion().minor() >= STORES_FAILED_RUNS;
+        && ReleaseHabits.promotedFailures(run.run());
   }
 
   private void failByForks(int run) {

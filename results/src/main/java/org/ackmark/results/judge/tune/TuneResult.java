@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.crash.LossBound;
 import org.ackmark.results.judge.tune.TunedSetting.Place;
@@ -101,29 +100,8 @@ public record TuneResult(
   /** Reads the run's {@code tune.json}; empty if it has none. */
   public static Optional<TuneResult> read(RunDirectory directory) {
     return directory.exists(FILE)
-        ? Optional.of(directory.object(FILE, TuneResult.class).heldToItsPlan())
+        ? Optional.of(directory.object(FILE, TuneResult.class))
         : Optional.empty();
-  }
-
-  /** Version 1.4.0 also recommended a setting whose plan misses the objective. */
-  private TuneResult heldToItsPlan() {
-    if (planNs == null || Slo.stored(bounds).allows(planNs)) {
-      return this;
-    }
-    String why = TuneWords.planTooHigh(planNs);
-    TunedSetting nearest = best().withPlace(Place.NEAREST);
-    UnaryOperator<Alternative> own =
-        it ->
-            it.setting().setting().equals(nearest.setting())
-                ? new Alternative(it.name(), Outcome.INCONCLUSIVE, nearest, why)
-                : it;
-    return with()
-        .outcome(Outcome.INCONCLUSIVE)
-        .settle(why)
-        .planNs(null)
-        .settings(Stream.concat(Stream.of(nearest), settings.stream().skip(1)).toList())
-        .alternatives(alternatives == null ? null : alternatives.stream().map(own).toList())
-        .build();
   }
 
   /** Returns the limits that charts draw. A run that has only the p99 of its settings gets that. */

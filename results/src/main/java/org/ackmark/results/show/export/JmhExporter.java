@@ -11,6 +11,7 @@ import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.PointName;
 import org.ackmark.results.model.environment.Jdk;
+import org.ackmark.results.store.ReleaseHabits;
 import org.ackmark.results.store.jmh.JmhScore;
 import org.ackmark.results.store.json.JsonText;
 import tools.jackson.databind.node.ArrayNode;
@@ -19,11 +20,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Exports a run in JMH's JSON result format, with JMH's field order. Each JVM becomes a fork, and
- * its measurements the iterations. Runs of version 1.0.0 do not say which shared a JVM: one with a
- * rehearsal had a single JVM, and the others get a fork for each measurement. Repeated operations
- * are exported as throughput in {@code ops/s}, and one-off tasks as single-shot times in {@code
- * us/op}, because all JMH tools support these units. As in JMH, the score error is the string
- * {@code "NaN"} if there are fewer than three measurements.
+ * its measurements the iterations. Repeated operations are exported as throughput in {@code ops/s},
+ * and one-off tasks as single-shot times in {@code us/op}, because all JMH tools support these
+ * units. As in JMH, the score error is the string {@code "NaN"} if there are fewer than three
+ * measurements.
  *
  * <p>The {@code jvm} and {@code jvmArgs} fields hold placeholders, because the real arguments
  * differ between forks and contain local paths.
@@ -145,13 +145,11 @@ final class JmhExporter {
 
   /** Returns the indices of each JVM's measurements. */
   private static Collection<List<Integer>> forks(ExportedRun run, PointSeries series) {
-    boolean rehearsed =
-        series.headline().rate()
-            && run.run().profile().at("/observation/rehearsalNs").longValue(0) > 0;
+    boolean shared = series.headline().rate() && ReleaseHabits.sharedOneJvm(run.run());
     List<Observation> all = series.observations();
     return Groups.by(
             IntStream.range(0, all.size()).boxed().toList(),
-            i -> Metric.JVM_STARTED_AT_MS.of(all.get(i)).orElse(rehearsed ? 0 : i))
+            i -> Metric.JVM_STARTED_AT_MS.of(all.get(i)).orElse(shared ? 0 : i))
         .values();
   }
 }

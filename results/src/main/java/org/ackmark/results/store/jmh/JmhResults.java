@@ -156,8 +156,7 @@ public final class JmhResults {
 
   private static Object jvm(ObjectNode result) {
     JsonNode start = result.at("/secondaryMetrics/" + Metric.JVM_STARTED_AT_MS.label() + "/score");
-    // An older build does not say when its JVM started. Without a fork, no new JVM may be claimed.
-    return start.isNumber() || result.path("forks").asInt(1) == 0 ? start : new Object();
+    return start.isNumber() ? start : new Object();
   }
 
   private static ObjectNode joinMetric(List<ObjectNode> group, String pointer) {

@@ -3,6 +3,7 @@ package org.ackmark.results.store.json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,9 +12,12 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ackmark.results.model.Finding;
+import org.ackmark.results.model.Phrases;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.ResultsException;
 import org.ackmark.results.model.RunRequest;
 import org.ackmark.results.model.SchemaVersion;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.TypedCommand;
 import org.ackmark.results.model.environment.JvmArguments;
 import tools.jackson.databind.JsonNode;
@@ -46,6 +50,7 @@ final class RunUpgrade {
       case "crash.json", "power-cuts.json" -> each(RunUpgrade::crashResult);
       case "compare.json" -> all -> objects(all.findValues("guarantee"), RunUpgrade::partialPass);
       case "routes.json" -> all -> objects(all.path("routes"), RunUpgrade::route);
+      case "tune.json" -> each(RunUpgrade::tuning);
       default -> null;
     };
   }
@@ -215,6 +220,31 @@ final class RunUpgrade {
       String counts = tried.startsWith("the kernel counted") ? "syncs counted, " : "";
       verdict.put("sentence", counts + "power loss not tested: " + tried).put("partial", true);
     }
+  }
+
+  /** Version 1.4.0 also recommended a setting whose plan misses the objective. */
+  private static void tuning(ObjectNode result) {
+    Map<String, Long> planNs = new TreeMap<>();
+    result.path("planNs").forEachEntry((name, ns) -> planNs.put(name, ns.longValue(0)));
+    if (planNs.isEmpty()
+        || Slo.stored(result.path("bounds").stringValue(null)).allows(planNs)
+        || !(result.at("/settings/0") instanceof ObjectNode best)) {
+      return;
+    }
+    List<String> times = new ArrayList<>();
+    planNs.forEach((name, ns) -> times.add("a " + name + " of " + Quantities.time(ns)));
+    String why =
+        "The load tests passed, but another run may miss the objective: you would have to plan for %s. Relax --slo, or lower the rate."
+            .formatted(Phrases.listed("and", times));
+    best.put("place", "nearest");
+    result.put("outcome", "inconclusive").put("settle", why).remove("planNs");
+    objects(
+        result.path("alternatives"),
+        it -> {
+          if (it.at("/setting/setting").equals(best.path("setting"))) {
+            it.put("outcome", "inconclusive").put("settle", why).set("setting", best);
+          }
+        });
   }
 
   /** Early releases did not find out whether a link carries more than their probe sent. */
