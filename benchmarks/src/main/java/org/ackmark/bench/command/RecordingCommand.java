@@ -12,8 +12,6 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.session.PrivateOptions;
 import org.ackmark.bench.session.SessionOptions;
-import org.ackmark.results.judge.tune.TuneResult;
-import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Reason;
 import org.ackmark.results.model.ResultsException;
 import org.ackmark.results.model.Run;
@@ -22,6 +20,7 @@ import org.ackmark.results.model.TypedCommand;
 import org.ackmark.results.show.report.Printout;
 import org.ackmark.results.show.report.Report;
 import org.ackmark.results.store.RunDirectory;
+import org.ackmark.results.store.json.JsonText;
 import org.ackmark.results.text.Document;
 import org.ackmark.results.text.Shell;
 import org.ackmark.wal.spi.LogProvider;
@@ -225,31 +224,43 @@ public abstract class RecordingCommand extends ResultCommand {
   }
 
   /**
-   * Returns the text of a run that has ended. It is read back from the run's files, so that {@code
-   * ackmark report} can't print anything else.
+   * Prints a run that has ended, says where it is and how to continue it, and writes its report.
+   *
+   * @return the ending's code, or an error code if that is OK and the report can't be written
    */
-  protected final String stored(Path results, List<Observation> observations) {
-    Document text =
-        observations.isEmpty() && !RunDirectory.open(results).exists(TuneResult.FILE)
-            ? new Document().paragraph("Nothing was measured.")
-            : Printout.read(results, verbose).document();
-    return text.render(terminal.style());
+  protected final ExitCode end(EndedRun run, Ending ending) {
+    if (json && ending.json() != null) {
+      print(JsonText.pretty(ending.json()));
+    } else {
+      Document text = Printout.of(run.stored(), run.sections(), verbose).document();
+      notes().print(text.apart(ending.advice()).render(terminal.style()));
+    }
+    ending.files().forEach(notes()::println);
+    printWhere(run.path(), run.status(), ending.command());
+    if (run.stored().isEmpty()) {
+      notes().println("No report: there are no observations.");
+      return ending.code();
+    }
+    return report(run.path(), ending.code());
   }
 
   /**
    * Prints where the results of a run are, and how to continue a stopped one.
    *
-   * @param command the command's name and the arguments that must be given again
+   * @param command the command's name and the arguments that must be given again; null if the run
+   *     can't be resumed
    */
   protected final void printWhere(Path results, RunStatus status, String command) {
     String state =
         switch (status) {
           case COMPLETE -> "Results: ";
-          case INTERRUPTED -> "Interrupted; results so far: ";
+          case INTERRUPTED ->
+              "Interrupted%s; results so far: "
+                  .formatted(command == null ? ", and can't be resumed" : "");
           case FAILED -> "Some observations failed; results: ";
         };
     notes().println(state + results);
-    if (status == RunStatus.INTERRUPTED) {
+    if (status == RunStatus.INTERRUPTED && command != null) {
       printHowToContinue(results, command);
     }
   }
@@ -281,15 +292,6 @@ public abstract class RecordingCommand extends ResultCommand {
    * @param code the exit code of the run
    * @return an error code for a successful run whose report can't be written, else {@code code}
    */
-  protected final ExitCode report(Path results, List<Observation> observations, ExitCode code) {
-    if (observations.isEmpty()) {
-      notes().println("No report: there are no observations.");
-      return code;
-    }
-    return report(results, code);
-  }
-
-  /** Writes the report of a run that has something to show, with the same exit codes. */
   protected final ExitCode report(Path results, ExitCode code) {
     Path file = results.resolve(Report.FILE);
     try {

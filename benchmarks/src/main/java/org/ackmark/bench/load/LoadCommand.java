@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.command.DoctorStrictness;
+import org.ackmark.bench.command.EndedRun;
+import org.ackmark.bench.command.Ending;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.OpenLoadOptions;
 import org.ackmark.bench.command.RecordingCommand;
@@ -19,7 +21,6 @@ import org.ackmark.bench.profile.IdleChanges;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Sharding;
-import org.ackmark.results.judge.verdict.CountedSyncs;
 import org.ackmark.results.model.RunStatus;
 import org.ackmark.results.model.Slo;
 import org.ackmark.wal.spi.LogProvider;
@@ -196,16 +197,11 @@ public final class LoadCommand extends RecordingCommand {
   }
 
   private ExitCode ended(LoadOutcome outcome) {
-    print(json ? LoadJson.text(outcome) : stored(outcome.results(), outcome.observations()));
-    printWhere(outcome.results(), outcome.status(), NAME);
-    return report(outcome.results(), outcome.observations(), code(outcome));
+    EndedRun run = EndedRun.read(outcome.results(), outcome.plan().session().command());
+    return end(run, new Ending(run.unlessBroken(code(outcome)), LoadJson.of(run, outcome), NAME));
   }
 
   private static ExitCode code(LoadOutcome outcome) {
-    if (outcome.status() != RunStatus.INTERRUPTED
-        && !CountedSyncs.violations(outcome.observations()).isEmpty()) {
-      return ExitCode.DATA_LOST;
-    }
     if (outcome.status() != RunStatus.COMPLETE || outcome.answer().missedGivenRate()) {
       return outcome.status() == RunStatus.INTERRUPTED ? ExitCode.INTERRUPTED : ExitCode.FAILED;
     }

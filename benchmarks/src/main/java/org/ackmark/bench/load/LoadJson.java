@@ -1,34 +1,41 @@
 package org.ackmark.bench.load;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import org.ackmark.bench.command.EndedRun;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.judge.answer.OverriddenSettings;
+import org.ackmark.results.judge.answer.LoadCurve;
+import org.ackmark.results.judge.tradeoff.LoadNames;
+import org.ackmark.results.show.report.RunSections;
 import org.ackmark.results.store.json.JsonText;
 
 /** Renders the results of {@code ackmark load} as JSON. Has no side effects. */
 final class LoadJson {
   private LoadJson() {}
 
-  /** Returns one object with the status, the answers, and all observations as in the results. */
-  static String text(LoadOutcome outcome) {
+  /**
+   * Returns one object with the status, the answers, and all observations as in the results.
+   *
+   * @param outcome has the rate that the search of each log found, which only an objective stores
+   */
+  static Object of(EndedRun run, LoadOutcome outcome) {
+    RunSections sections = run.sections();
     Map<String, Object> tree = new LinkedHashMap<>();
-    tree.put("status", outcome.status());
-    tree.put("results", outcome.results().toString());
+    tree.put("status", run.status());
+    tree.put("results", run.path().toString());
     tree.put(
         "variants", outcome.variants().stream().map(it -> variant(outcome.plan(), it)).toList());
-    if (!outcome.background().isEmpty()) {
-      tree.put("background", outcome.background());
+    if (!sections.background().isEmpty()) {
+      tree.put("background", sections.background());
     }
-    outcome.comparison().ifPresent(it -> tree.put("comparison", it));
-    List<String> overridden = OverriddenSettings.of(outcome.observations(), label -> label);
-    if (!overridden.isEmpty()) {
-      tree.put("overriddenSettings", overridden);
+    LoadNames names = LoadNames.of(sections.run().profile(), run.observations());
+    LoadCurve.comparison(names, run.observations()).ifPresent(it -> tree.put("comparison", it));
+    if (!sections.overridden().isEmpty()) {
+      tree.put("overriddenSettings", sections.overridden());
     }
-    tree.put("observations", outcome.observations());
-    return JsonText.pretty(tree);
+    tree.put("observations", run.observations());
+    return tree;
   }
 
   private static Map<String, Object> variant(LoadPlan plan, VariantOutcome outcome) {

@@ -2,11 +2,9 @@ package org.ackmark.bench.load;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.answer.BackgroundComparison;
 import org.ackmark.results.judge.answer.LoadAnswer;
-import org.ackmark.results.judge.answer.LoadCurve;
 import org.ackmark.results.judge.tradeoff.LoadNames;
 import org.ackmark.results.model.Objective;
 import org.ackmark.results.model.Objective.Outcome;
@@ -42,10 +40,6 @@ record LoadOutcome(
 
   private LoadNames names() {
     return LoadNames.of(plan.names().profile(), observations);
-  }
-
-  Optional<String> comparison() {
-    return LoadCurve.comparison(names(), observations);
   }
 
   /**

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ackmark.bench.analysis.ComparisonOptions;
+import org.ackmark.bench.command.EndedRun;
+import org.ackmark.bench.command.Ending;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.crash.simulated.PowerCuts;
 import org.ackmark.bench.input.UsageException;
@@ -19,8 +21,6 @@ import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.results.judge.compare.Comparison;
 import org.ackmark.results.judge.crash.CrashResult;
-import org.ackmark.results.judge.crash.Losses;
-import org.ackmark.results.judge.verdict.CountedSyncs;
 import org.ackmark.results.model.Run;
 import org.ackmark.results.model.RunRequest;
 import org.ackmark.results.model.RunStatus;
@@ -74,7 +74,7 @@ public class RunCommand extends RunOptions {
   }
 
   /** How the blocks ended, and the open load that follows them; empty if there is none. */
-  private record Ending(ExitCode code, Optional<LoadPlan> openLoad) {}
+  private record Measured(ExitCode code, Optional<LoadPlan> openLoad) {}
 
   public RunCommand() {
     this(DEFAULT_PROFILE);
@@ -223,19 +223,17 @@ public class RunCommand extends RunOptions {
     }
     requireOpening(plan.foreign());
     requireWholeBase(plan);
-    Ending ending =
+    Measured ending =
         recordWithResult(
                 plan.session(),
                 session,
-                recorded ->
-                    ended(
-                        plan,
-                        recorded,
-                        !supplied.isEmpty(),
-                        KnownLosses.stored()
-                            .with(supplied)
-                            .of(plan.profile().logs(), recorded, terminal.err())))
-            .orElse(new Ending(ExitCode.REFUSED, Optional.empty()));
+                recorded -> {
+                  KnownLosses.stored()
+                      .with(supplied)
+                      .of(plan.profile().logs(), recorded, terminal.err());
+                  return ended(plan, recorded, !supplied.isEmpty());
+                })
+            .orElse(new Measured(ExitCode.REFUSED, Optional.empty()));
     ExitCode ofLoad = ending.openLoad().isPresent() ? load(ending.openLoad().get()) : ExitCode.OK;
     return ending.code() == ExitCode.OK ? ofLoad : ending.code();
   }
@@ -252,55 +250,50 @@ public class RunCommand extends RunOptions {
         plan.session(),
         new LoadSession(plan),
         recorded -> {
-          Path results = recorded.results().path();
-          notes().print(stored(results, recorded.observations()));
-          boolean stopped = recorded.run().status() == RunStatus.INTERRUPTED;
-          String state =
-              stopped ? "Interrupted, and can't be resumed; results so far: " : "Results: ";
-          notes().println(state + results);
-          boolean broken = !stopped && !CountedSyncs.violations(recorded.observations()).isEmpty();
-          ExitCode code = broken ? ExitCode.DATA_LOST : ExitCode.of(recorded.run().status());
-          return report(results, recorded.observations(), code);
+          EndedRun run = EndedRun.read(recorded.results().path(), plan.session().command());
+          return end(run, new Ending(run.unlessBroken(ExitCode.of(run.status())), null, null));
         });
   }
 
-  private Ending ended(RunPlan plan, Recorded recorded, boolean crashesSupplied, Losses losses) {
-    Path results = recorded.results().path();
-    RunOutcome outcome = RunOutcome.of(plan, recorded, losses);
+  private Measured ended(RunPlan plan, Recorded recorded, boolean crashesSupplied) {
+    List<Comparison> builds = compareBuilds(recorded);
+    EndedRun run = EndedRun.read(recorded.results().path(), plan.session().command());
+    RunOutcome outcome = new RunOutcome(plan, run);
+    if (ranking != null) {
+      ranking.add(directory.path(), run.path());
+    }
+    if (run.observations().isEmpty() && Boolean.TRUE.equals(recorded.run().outOfTime())) {
+      terminal.error("--time ran out during the warm-up; give more time, or list fewer values");
+    }
+    Ending ending =
+        new Ending(
+            outcome.exitCode(crashesSupplied, builds),
+            ranking == null ? outcome.json() : null,
+            typedAgain(),
+            listedLosses(plan),
+            replays(run.path().resolve(PowerCuts.FAILED)));
+    return new Measured(end(run, ending), outcome.openLoad());
+  }
+
+  /** Returns what {@code ackmark systems} knows of the third-party logs in a run. */
+  private Document listedLosses(RunPlan plan) {
     boolean ofOthers =
         !json
             && plan.profile().showsResults()
             && plan.profile().points().stream()
                 .anyMatch(it -> it.log().provider().isPresent() && !it.benchmark().usesStore());
-    Document listed =
-        ofOthers && command.root().userObject() instanceof LossList known
-            ? known.lossesOf(plan.foreign())
-            : new Document();
-    if (ranking != null) {
-      ranking.add(directory.path(), results);
+    return ofOthers && command.root().userObject() instanceof LossList known
+        ? known.lossesOf(plan.foreign())
+        : new Document();
+  }
+
+  private static List<String> replays(Path failed) {
+    if (!Files.isDirectory(failed)) {
+      return List.of();
     }
-    if (ranking == null || !json) {
-      print(
-          json
-              ? outcome.json()
-              : outcome.sections().document(verbose).apart(listed).render(terminal.style()));
-    }
-    Path failed = results.resolve(PowerCuts.FAILED);
-    if (Files.isDirectory(failed)) {
-      for (Path state : RunDirectory.entries(failed, _ -> true)) {
-        notes()
-            .println("To replay a failed crash state: ackmark crash --replay " + Shell.word(state));
-      }
-    }
-    if (recorded.observations().isEmpty() && Boolean.TRUE.equals(recorded.run().outOfTime())) {
-      terminal.error("--time ran out during the warm-up; give more time, or list fewer values");
-    }
-    printWhere(results, recorded.run().status(), typedAgain());
-    List<Comparison> builds =
-        recorded.observations().isEmpty() ? List.of() : compare(StoredRun.read(results), results);
-    return new Ending(
-        report(results, recorded.observations(), outcome.exitCode(crashesSupplied, builds)),
-        outcome.openLoad());
+    return RunDirectory.entries(failed, _ -> true).stream()
+        .map(it -> "To replay a failed crash state: ackmark crash --replay " + Shell.word(it))
+        .toList();
   }
 
   /**
@@ -335,18 +328,15 @@ public class RunCommand extends RunOptions {
     return stopped;
   }
 
-  /** Shows and returns the comparisons of a run's builds; none if it measured only one. */
-  private List<Comparison> compare(StoredRun run, Path results) {
-    if (run.run().arms() == null) {
+  /** Stores and returns the comparisons of a run's builds; none if it measured only one. */
+  private List<Comparison> compareBuilds(Recorded recorded) {
+    if (recorded.run().arms() == null || recorded.observations().isEmpty()) {
       return List.of();
     }
+    Path results = recorded.results().path();
     ComparisonOptions defaults = new ComparisonOptions();
-    List<Comparison> comparisons = defaults.compareArms(run);
+    List<Comparison> comparisons = defaults.compareArms(StoredRun.read(results));
     defaults.write(comparisons, results, terminal);
-    if (!json) {
-      terminal.out().println();
-      defaults.show(comparisons, verbose, terminal);
-    }
     return comparisons;
   }
 }

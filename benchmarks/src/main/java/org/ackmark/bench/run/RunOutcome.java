@@ -3,9 +3,9 @@ package org.ackmark.bench.run;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.analysis.ComparisonOptions;
+import org.ackmark.bench.command.EndedRun;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.load.LoadPlan;
-import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.results.judge.answer.Answers;
 import org.ackmark.results.judge.answer.BackgroundComparison;
 import org.ackmark.results.judge.compare.Comparison;
@@ -13,28 +13,16 @@ import org.ackmark.results.judge.compare.Outcome;
 import org.ackmark.results.judge.crash.CrashResult;
 import org.ackmark.results.judge.crash.Losses;
 import org.ackmark.results.judge.crash.ReplicaLoss;
-import org.ackmark.results.judge.crash.ReplicaLosses;
 import org.ackmark.results.judge.sweep.Sweep;
-import org.ackmark.results.judge.tradeoff.LossEvidence;
-import org.ackmark.results.judge.tradeoff.PooledTails;
 import org.ackmark.results.judge.tradeoff.Tradeoffs;
 import org.ackmark.results.judge.verdict.CountedSyncs;
 import org.ackmark.results.model.Observation;
-import org.ackmark.results.model.Run;
 import org.ackmark.results.model.RunStatus;
 import org.ackmark.results.model.Status;
-import org.ackmark.results.model.TypedCommand;
 import org.ackmark.results.show.report.RunSections;
-import org.ackmark.results.store.RunDirectory;
-import org.ackmark.results.store.json.JsonText;
 
-/** What a run has found, as text, JSON and exit code. */
-record RunOutcome(
-    RunPlan plan,
-    Recorded recorded,
-    Losses losses,
-    ReplicaLosses ofReplicas,
-    RunSections sections) {
+/** What a stored run has found, as JSON and exit code. */
+record RunOutcome(RunPlan plan, EndedRun run) {
   private record Json(
       RunStatus status,
       String results,
@@ -47,52 +35,32 @@ record RunOutcome(
       Answers answers,
       List<BackgroundComparison> background) {}
 
-  static RunOutcome of(RunPlan plan, Recorded recorded, Losses losses) {
-    RunDirectory directory = RunDirectory.open(recorded.results().path());
-    ReplicaLosses ofReplicas = ReplicaLosses.read(directory);
-    LossEvidence evidence = new LossEvidence(losses, ofReplicas, directory.findings());
-    // The stored command hides paths and hosts, which the suggested next command needs.
-    TypedCommand typed =
-        new TypedCommand(directory.run().command())
-            .withValuesOf(
-                new TypedCommand(plan.session().command()),
-                "--dir",
-                "--ssh",
-                "--hosts",
-                "--log-path",
-                "--zones");
-    Run run = directory.run().withCommand(typed.words());
-    RunSections sections =
-        RunSections.of(
-            run, recorded.observations(), evidence, new PooledTails(recorded.results().path()));
-    return new RunOutcome(plan, recorded, losses, ofReplicas, sections);
-  }
-
-  String json() {
-    boolean shown = plan.profile().showsResults();
+  Object json() {
+    RunSections sections = run.sections();
+    boolean shown = sections.run().claimsFigures();
     List<BackgroundComparison> beside = sections.background();
-    return JsonText.pretty(
-        new Json(
-            recorded.run().status(),
-            recorded.results().path().toString(),
-            recorded.observations(),
-            losses.results(),
-            ofReplicas.rows(),
-            shown ? sections.tradeoffs() : null,
-            sections.sweep().orElse(null),
-            sections.overridden().isEmpty() ? null : sections.overridden(),
-            shown ? sections.answers() : null,
-            beside.isEmpty() ? null : beside));
+    return new Json(
+        run.status(),
+        run.path().toString(),
+        run.observations(),
+        run.stored().losses().results(),
+        run.stored().replicaLosses().rows(),
+        shown ? sections.tradeoffs() : null,
+        sections.sweep().orElse(null),
+        sections.overridden().isEmpty() ? null : sections.overridden(),
+        shown ? sections.answers() : null,
+        beside.isEmpty() ? null : beside);
   }
 
   /** Takes the comparisons of its builds; none if it measured only one. */
   ExitCode exitCode(boolean crashesSupplied, List<Comparison> builds) {
-    List<Observation> observations = recorded.observations();
+    List<Observation> observations = run.observations();
+    Losses losses = run.stored().losses();
     boolean broken =
-        ofReplicas.anyBroken()
+        run.stored().replicaLosses().anyBroken()
             || syncedTooRarely(observations)
             || (crashesSupplied && anyBroken(observations, losses));
-    ExitCode code = broken ? ExitCode.DATA_LOST : code(plan, losses, recorded.run().status());
+    ExitCode code = broken ? ExitCode.DATA_LOST : code(plan, losses, run.status());
     if (code == ExitCode.OK && builds.isEmpty()) {
       return ofResults();
     }
@@ -108,10 +76,11 @@ record RunOutcome(
    * --allow-busy} accepts.
    */
   private ExitCode ofResults() {
-    if (recorded.observations().stream().allMatch(it -> it.status() == Status.SKIPPED)) {
+    RunSections sections = run.sections();
+    if (run.observations().stream().allMatch(it -> it.status() == Status.SKIPPED)) {
       return ExitCode.INCONCLUSIVE;
     }
-    if (!recorded.run().claimsFigures()) {
+    if (!sections.run().claimsFigures()) {
       return ExitCode.OK;
     }
     if (sections.answers().unusable() != null) {
@@ -125,9 +94,9 @@ record RunOutcome(
 
   /** Returns the load test that follows a comparison with third-party logs. */
   Optional<LoadPlan> openLoad() {
-    return recorded.run().status() == RunStatus.INTERRUPTED
+    return run.status() == RunStatus.INTERRUPTED
         ? Optional.empty()
-        : RaceLoad.after(plan, sections.rivals(), recorded.results().path());
+        : RaceLoad.after(plan, run.sections().rivals(), run.path());
   }
 
   /** The base build does not count, because the candidate may be its repair. */

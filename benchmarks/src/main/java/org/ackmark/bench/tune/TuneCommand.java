@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.command.CrashesOption;
 import org.ackmark.bench.command.DoctorStrictness;
+import org.ackmark.bench.command.EndedRun;
+import org.ackmark.bench.command.Ending;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.OpenLoadOptions;
 import org.ackmark.bench.command.OptionValues;
@@ -27,7 +29,6 @@ import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.IdleChanges;
 import org.ackmark.bench.profile.KnobValues;
 import org.ackmark.bench.profile.TunedFile;
-import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.Logs;
 import org.ackmark.results.judge.answer.BackgroundComparison;
@@ -38,7 +39,6 @@ import org.ackmark.results.judge.verdict.CountedSyncs;
 import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.RunStatus;
 import org.ackmark.results.model.Slo;
-import org.ackmark.results.store.json.JsonText;
 import org.ackmark.results.text.Document;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.spi.LogProvider;
@@ -157,6 +157,15 @@ public final class TuneCommand extends RecordingCommand {
 
   @Mixin private QuorumOptions replicas;
 
+  private record Json(
+      RunStatus status,
+      String results,
+      String tunedFile,
+      String unverifiedFile,
+      TuneResult answer,
+      List<SizeLatencies.Row> sizes,
+      List<BackgroundComparison> background) {}
+
   @Override
   protected ExitCode run() throws IOException, InterruptedException {
     TunePlan plan = asked().plan();
@@ -170,8 +179,7 @@ public final class TuneCommand extends RecordingCommand {
     return record(
         plan.session(),
         search,
-        recorded ->
-            ended(plan.requirement().replicas(), recorded, search.result(), search.sizes()));
+        recorded -> ended(plan.requirement().replicas(), recorded.results().path()));
   }
 
   private TuneCommand asked() {
@@ -279,48 +287,34 @@ public final class TuneCommand extends RecordingCommand {
     }
   }
 
-  private ExitCode ended(
-      Optional<ReplicaTerms> terms,
-      Recorded recorded,
-      Optional<TuneResult> found,
-      List<SizeLatencies> sizes) {
-    Path results = recorded.results().path();
-    RunStatus status = recorded.run().status();
+  private ExitCode ended(Optional<ReplicaTerms> terms, Path results) {
+    EndedRun run = EndedRun.read(results, terminal.words());
+    Optional<TuneResult> found = run.stored().tuned();
     Optional<Path> tunedFile = found.flatMap(_ -> TunedFile.in(results));
     Optional<Path> unverified = found.flatMap(_ -> TunedFile.unverifiedIn(results));
-    if (json) {
-      Map<String, Object> tree = new LinkedHashMap<>();
-      tree.put("status", status);
-      tree.put("results", results.toString());
-      tunedFile.ifPresent(file -> tree.put("tunedFile", file.toString()));
-      unverified.ifPresent(file -> tree.put("unverifiedFile", file.toString()));
-      found.ifPresent(result -> tree.put("answer", result));
-      if (!sizes.isEmpty()) {
-        tree.put("sizes", sizes.getFirst().rows());
-      }
-      List<BackgroundComparison> beside =
-          BackgroundComparison.in(recorded.observations(), recorded.results().findings());
-      if (!beside.isEmpty()) {
-        tree.put("background", beside);
-      }
-      print(JsonText.pretty(tree));
-    } else {
-      print(stored(results, recorded.observations()));
-      Document text = SizeLatencies.document(sizes);
-      tunedFile.ifPresent(file ->
-          text.apart(
-              UsageText.of(recorded.run(), found.orElseThrow(), file, terminal.words(), terms)));
-      String usage = text.render(terminal.style()).strip();
-      print(usage.isEmpty() ? "" : "\n" + usage + "\n");
-    }
-    tunedFile.ifPresent(file -> notes().println("Setting: " + file));
-    unverified.ifPresent(file -> notes().println("Best setting, unverified: " + file));
-    printWhere(results, status, NAME);
-    ExitCode code = status == RunStatus.COMPLETE ? code(found.orElseThrow()) : ExitCode.of(status);
-    Map<String, String> broken = CountedSyncs.violations(recorded.observations());
-    broken.forEach((log, why) -> terminal.error(log + " is BROKEN: " + why));
-    boolean lost = !broken.isEmpty() && status != RunStatus.INTERRUPTED;
-    return report(results, recorded.observations(), lost ? ExitCode.DATA_LOST : code);
+    List<BackgroundComparison> beside = run.sections().background();
+    Json tree =
+        new Json(
+            run.status(),
+            results.toString(),
+            tunedFile.map(Path::toString).orElse(null),
+            unverified.map(Path::toString).orElse(null),
+            found.orElse(null),
+            found.map(TuneResult::sizes).map(SizeLatencies::rows).orElse(null),
+            beside.isEmpty() ? null : beside);
+    Document usage = new Document();
+    List<String> files = new ArrayList<>();
+    tunedFile.ifPresent(file -> {
+      usage.add(
+          UsageText.of(run.stored().run(), found.orElseThrow(), file, terminal.words(), terms));
+      files.add("Setting: " + file);
+    });
+    unverified.ifPresent(file -> files.add("Best setting, unverified: " + file));
+    CountedSyncs.violations(run.observations())
+        .forEach((log, why) -> terminal.error(log + " is BROKEN: " + why));
+    ExitCode code =
+        run.status() == RunStatus.COMPLETE ? code(found.orElseThrow()) : ExitCode.of(run.status());
+    return end(run, new Ending(run.unlessBroken(code), tree, NAME, usage, files));
   }
 
   private static ExitCode code(TuneResult result) {

@@ -54,23 +54,12 @@ final class TuneSession extends RateExperiment {
 
   private final TunePlan plan;
 
-  private List<SizeLatencies> sizes = List.of(); // of the best setting
   private TuneResult result; // null until it is found
 
   TuneSession(TunePlan plan) {
 
     super(plan.loads());
     this.plan = plan;
-  }
-
-  /** Returns the result; empty if the search has not finished. */
-  Optional<TuneResult> result() {
-    return Optional.ofNullable(result);
-  }
-
-  /** Returns the times of each record size with the best setting; none unless sizes were mixed. */
-  List<SizeLatencies> sizes() {
-    return sizes;
   }
 
   @Override
@@ -147,12 +136,12 @@ final class TuneSession extends RateExperiment {
           PooledLatency.measured(tuning.best().blocks()).stream()
               .map(block -> observations().get(block.number()))
               .toList();
-      sizes = SizeLatencies.in(verified);
       recording.throwIfStopped();
       TuneRecords records = new TuneRecords(candidates.space(), budget, losses.known());
       Optional<String> lost = HostUse.lostIn(observations());
       result =
           (lost.isPresent() ? records.withoutHosts(tuning, lost.get()) : records.of(tuning, syncs))
+              .withSizes(SizeLatencies.in(verified).stream().findFirst().orElse(null))
               .plusNotes(zones)
               .plusNotes(background)
               .plusNotes(ShardNotes.starved(verified).stream().toList())

@@ -16,16 +16,12 @@ import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.model.Metric;
-import org.ackmark.results.show.report.Printout;
 import org.ackmark.results.store.RunDirectory;
-import org.ackmark.results.text.Document;
-import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ReprintTest {
   private static final Path RELEASED = Path.of("src/test/resources/released");
@@ -60,17 +56,6 @@ class ReprintTest {
     }
     List<String> csv = printed("export", run, "--format", "csv").lines().toList();
     assertTrue(csv.size() > 1 && List.of(csv.getFirst().split(",")).contains(field), csv::toString);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"local", "replicated", "load", "tune"})
-  void shouldNotPrintOtherTextThanTheCommandDid(String kind) throws IOException {
-    String ending = Files.readString(RELEASED.resolve("expected", kind, "terminal.txt"));
-    Document again = Printout.read(RELEASED.resolve("runs", kind), false).document();
-    String text = again.render(TableStyle.plain().withWidth(80));
-    // What the command says about its files is not reprinted: a run may have been moved since.
-    String aboutFiles = "(?m)^\\w+: RUN.*\n|\nConfigure (?s:.*)--tuned RUN/tuned.yaml\n";
-    assertTrue(text.startsWith(ending.replaceAll(aboutFiles, "")), text);
   }
 
   @Test

@@ -15,8 +15,6 @@ import org.ackmark.bench.load.LoadPlan;
 import org.ackmark.bench.load.StoredLoad;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.results.judge.crash.CrashResult;
-import org.ackmark.results.judge.crash.Losses;
-import org.ackmark.results.judge.tune.TuneResult;
 import org.ackmark.results.show.crash.LossTable;
 import org.ackmark.results.store.RunDirectory;
 import org.ackmark.results.store.json.JsonText;
@@ -45,23 +43,14 @@ final class CommandEnding {
             .getCommand();
     RunDirectory files = RunDirectory.open(run);
     switch (words[0]) {
-      case "run" -> {
-        // Only the run's own losses: others depend on the bytecode, and on this machine's runs.
-        Losses losses = new Losses(CrashResult.read(files));
-        call(command, "ended", call(command, "plan", null, true), recorded(files), false, losses);
-      }
+      // The run keeps its own losses: others depend on the bytecode, and on this machine's runs.
+      case "run" ->
+          call(command, "ended", call(command, "plan", null, true), recorded(files), false);
       case "load" -> {
         LoadPlan plan = (LoadPlan) call(command, "plan");
         call(command, "ended", StoredLoad.outcome(plan, files));
       }
-      case "tune" ->
-          call(
-              command,
-              "ended",
-              Optional.empty(),
-              recorded(files),
-              TuneResult.read(files),
-              List.of());
+      case "tune" -> call(command, "ended", Optional.empty(), run);
       default -> throw new IllegalArgumentException(words[0]);
     }
     return bytes.toString(UTF_8);
@@ -76,6 +65,9 @@ final class CommandEnding {
   }
 
   private static Recorded recorded(RunDirectory files) {
-    return new Recorded(files.run(), files, files.observations().all());
+    return new Recorded(
+        files.run(),
+        files,
+        files.exists(RunDirectory.OBSERVATIONS) ? files.completeObservations() : List.of());
   }
 }

@@ -2,6 +2,7 @@ package org.ackmark.bench.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,6 +70,8 @@ class ReleasedOutputTest {
     Path run = copy(kind);
     String terminal = CommandEnding.of(run, kind.command.split(" "));
     assertText(kind.expected("terminal.txt"), terminal.replace(run.toString(), "RUN"));
+    String again = Invocation.of("report", run.toString(), "--format", "text").out();
+    assertTrue(!again.isEmpty() && terminal.startsWith(again), again);
     Path page = run.resolve(Report.FILE);
     if (kind == Kind.CRASH) {
       Report.write(List.of(run), page);

@@ -75,6 +75,7 @@ class TunedFileTest {
             null,
             null,
             null,
+            null,
             null));
     return TunedFile.in(run).isPresent();
   }

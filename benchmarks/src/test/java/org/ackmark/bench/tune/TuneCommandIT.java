@@ -37,6 +37,7 @@ class TuneCommandIT {
       assertFalse(Files.exists(out.resolve("tuned.yaml")), output);
       Invocation again = Invocation.of("report", out.toString(), "--format", "text");
       assertTrue(again.out().contains("This disk is too slow for p50<1us"), again::err);
+      assertTrue(Files.exists(out.resolve("report.html")), output);
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ackmark.results.judge.answer.SizeLatencies;
 import org.ackmark.results.judge.crash.LossBound;
 import org.ackmark.results.judge.tune.TunedSetting.Place;
 import org.ackmark.results.model.Checks;
@@ -41,6 +42,7 @@ import org.ackmark.results.store.RunDirectory;
  * @param diagnoses those notes that say what limited the best setting, or give details of its tests
  * @param planNs the p99 and each bounded statistic that a later test of the recommended setting
  *     should not exceed; absent without a recommendation. Since 1.10
+ * @param sizes the best setting's times for each record size; absent unless sizes were mixed
  */
 @RecordBuilder
 public record TuneResult(
@@ -61,7 +63,8 @@ public record TuneResult(
     List<Alternative> alternatives,
     TunedSetting baseline,
     List<String> diagnoses,
-    Map<String, Long> planNs)
+    Map<String, Long> planNs,
+    SizeLatencies sizes)
     implements TuneResultBuilder.With {
   public static final String FILE = "tune.json";
 

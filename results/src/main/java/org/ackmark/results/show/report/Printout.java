@@ -24,7 +24,6 @@ import org.ackmark.results.judge.watch.WatchText;
 import org.ackmark.results.model.Cost;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Observation;
-import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.ResultsException;
@@ -145,7 +144,7 @@ public record Printout(
    * @throws ResultsException if it holds no results that can be read
    */
   public static Printout read(Path path, boolean verbose) {
-    String name = String.valueOf(path.toAbsolutePath().normalize().getFileName());
+    String name = nameOf(path);
     if (WatchResult.isIn(path)) {
       WatchResult watch = WatchResult.read(path);
       return new Printout(name, WatchText.document(watch), watch.families());
@@ -165,24 +164,14 @@ public record Printout(
     if (StoredRun.isJmh(path)) {
       return ofJmh(name, StoredRun.inPlace(path).observations());
     }
-    if (isTuningWithoutLoads(path)) {
-      TuneResult tuned = TuneResult.read(RunDirectory.open(path)).orElseThrow();
-      return new Printout(name, tuning(tuned, verbose), TunedRow.of(tuned));
-    }
     RunView view = RunReader.read(path);
     return JmhRun.isProfile(view.run().profile())
         ? ofJmh(name, view.observations())
-        : of(name, view, verbose);
+        : of(view, RunSections.of(view), verbose);
   }
 
-  /** Returns whether {@code tune} has answered from the disk's sync time alone. */
-  private static boolean isTuningWithoutLoads(Path path) {
-    return Files.exists(path.resolve(TuneResult.FILE))
-        && RunDirectory.open(path).completeObservations().isEmpty();
-  }
-
-  private static Document tuning(TuneResult tuned, boolean verbose) {
-    return verbose ? TuneText.document(tuned) : TuneText.brief(tuned);
+  private static String nameOf(Path path) {
+    return String.valueOf(path.toAbsolutePath().normalize().getFileName());
   }
 
   private static Printout ofJmh(String name, List<Observation> forks) {
@@ -215,27 +204,21 @@ public record Printout(
         && RunDirectory.open(path).run().profile().has(StoredRun.DRIVER_COST);
   }
 
-  private static Printout of(String name, RunView view, boolean verbose) {
-    RunSections sections = RunSections.of(view);
+  /** Returns the printout of a run of {@code run}, {@code load} or {@code tune}. */
+  public static Printout of(RunView view, RunSections sections, boolean verbose) {
+    String name = nameOf(view.path());
+    if (view.isEmpty()) {
+      return new Printout(name, new Document().paragraph("Nothing was measured."), List.of());
+    }
     Document text = ending(view.run());
-    List<?> rows = sections.isOffered() ? LoadRow.of(view) : List.of();
     if (view.tuned().isPresent()) {
-      text.apart(tuning(view.tuned().get(), verbose))
+      TuneResult tuned = view.tuned().get();
+      text.apart(verbose ? TuneText.document(tuned) : TuneText.brief(tuned))
           .apart(sections.section(RunSections.Topic.BACKGROUND, verbose));
-      rows = TunedRow.of(view.tuned().get());
-    } else if (sections.isOffered() && view.run().profileName().equals("tune")) {
+    } else if (sections.isOffered() && sections.isTuning()) {
       text.paragraph("The search has no answer. Its measurements are in --format csv.");
     } else {
       text.apart(sections.document(verbose));
-    }
-    if (!sections
-        .isOffered()) { // a log alone can be in several tables, each time with another ratio
-      rows =
-          sections.tradeoffs().stream()
-              .flatMap(it -> it.rows().stream())
-              .map(Row::of)
-              .distinct()
-              .toList();
     }
     view.comparisons()
         .forEach(comparison -> text.apart(ComparisonTable.document(comparison, verbose)));
@@ -244,9 +227,28 @@ public record Printout(
     }
     new RunNotes(view).misleading().forEach(text::warning);
     if (!view.gaps().isEmpty()) {
-      text.faint("Not read: " + Phrases.first(verbose ? view.gaps().size() : 1, " ", view.gaps()));
+      String gaps =
+          verbose || view.gaps().size() == 1
+              ? String.join(" ", view.gaps())
+              : view.gaps().getFirst() + " --verbose names more.";
+      text.faint("Not read: " + gaps);
     }
-    return new Printout(name, text, rows, sections.machine(), view.damage());
+    return new Printout(name, text, rows(view, sections), sections.machine(), view.damage());
+  }
+
+  private static List<?> rows(RunView view, RunSections sections) {
+    if (view.tuned().isPresent()) {
+      return TunedRow.of(view.tuned().get());
+    }
+    if (sections.isOffered()) {
+      return LoadRow.of(view);
+    }
+    // A log alone can be in several tables, each time with another ratio.
+    return sections.tradeoffs().stream()
+        .flatMap(it -> it.rows().stream())
+        .map(Row::of)
+        .distinct()
+        .toList();
   }
 
   static Document ending(Run run) {

@@ -41,6 +41,10 @@ record RunNotes(RunView view) {
   }
 
   String measured() {
+    if (view.observations().isEmpty()) {
+      return "No load was tested; started on %s%s."
+          .formatted(DAY.format(view.run().startedAt()), took());
+    }
     long variants = view.points().stream().map(p -> p.point().variant()).distinct().count();
     List<Arm> arms = view.run().arms();
     String builds = arms == null ? "" : " of " + Quantities.count(arms.size(), "build");
@@ -111,8 +115,10 @@ record RunNotes(RunView view) {
   List<String> certainty() {
     List<String> sentences = new ArrayList<>();
     view.comparisons().forEach(comparison -> sentences.add(found(comparison)));
-    sentences.add(statuses());
-    sentences.add(blocks());
+    if (!view.observations().isEmpty()) {
+      sentences.add(statuses());
+      sentences.add(blocks());
+    }
     long warnings = warnings().size();
     if (warnings > 0) {
       sentences.add(

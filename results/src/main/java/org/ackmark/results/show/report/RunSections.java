@@ -68,7 +68,8 @@ public record RunSections(
         MachineLine.in(tails.run(), observations));
   }
 
-  static RunSections of(RunView view) {
+  /** Blocks while it reads the histograms in the run's directory. */
+  public static RunSections of(RunView view) {
     return of(view.run(), view.observations(), view.evidence(), new PooledTails(view.path()));
   }
 
@@ -87,9 +88,7 @@ public record RunSections(
 
   /** Returns a sentence for each limit that overrides a setting of the user. */
   public List<String> overridden() {
-    return run.profileName().equals("tune")
-        ? List.of()
-        : OverriddenSettings.of(observations, run::variantOf);
+    return isTuning() ? List.of() : OverriddenSettings.of(observations, run::variantOf);
   }
 
   private Document findings() {
@@ -158,6 +157,10 @@ public record RunSections(
         && Fault.of(table.load()).isEmpty()
         && table.rows().stream()
             .noneMatch(row -> row.summary().metrics().containsKey(StoreRace.REOPEN_NS));
+  }
+
+  boolean isTuning() {
+    return run.profileName().equals("tune");
   }
 
   boolean isOffered() {

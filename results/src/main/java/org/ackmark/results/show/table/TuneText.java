@@ -4,6 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ackmark.results.judge.answer.SizeLatencies;
 import org.ackmark.results.judge.tune.Alternative;
 import org.ackmark.results.judge.tune.KnobCurve;
 import org.ackmark.results.judge.tune.TuneResult;
@@ -41,7 +43,7 @@ public final class TuneText {
     }
     text.space();
     new TuneWords(result).notes().forEach(text::paragraph);
-    return text;
+    return text.apart(SizeLatencies.document(Stream.ofNullable(result.sizes()).toList()));
   }
 
   private static Columns<TunedSetting> beside(TunedSetting best, TunedSetting baseline) {

@@ -83,6 +83,7 @@ class TuneReportTest {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -23,9 +23,9 @@ import org.ackmark.results.store.StoredRun;
 import org.ackmark.results.store.json.JsonReader;
 
 /**
- * Reads a benchmark run's result files for the HTML report. Requires {@code run.json} and at least
- * one measurement. Other missing or corrupt files are skipped and listed in the report. Not
- * thread-safe or reusable.
+ * Reads a benchmark run's result files for the HTML report. Requires {@code run.json} and a
+ * measurement, or the answer of a tuning. Other missing or corrupt files are skipped and listed in
+ * the report. Not thread-safe or reusable.
  */
 public final class RunReader {
   private final RunDirectory directory;
@@ -42,18 +42,27 @@ public final class RunReader {
    * Reads the run in a directory.
    *
    * @throws ResultsException if it is not a run, has an unreadable schema version, or has no
-   *     observation
+   *     observation and no answer of {@code tune}
    */
   public static RunView read(Path path) {
     if (Files.isDirectory(path) && !Files.exists(path.resolve("run.json"))) {
       throw new ResultsException(path, "not a run directory: run.json is missing");
     }
-    return new RunReader(RunDirectory.open(path)).read();
+    RunReader reader = new RunReader(RunDirectory.open(path));
+    return reader.read(reader.directory.run(), reader.measured());
   }
 
-  private RunView read() {
-    Run run = directory.run();
-    JsonReader.Lines<Observation> observations = measured();
+  /**
+   * Reads a run for the command that has just stored it, also if it has no observation.
+   *
+   * @param run stands in for {@code run.json}, whose command line lacks the private values
+   */
+  public static RunView readEnded(Path path, Run run) {
+    RunReader reader = new RunReader(RunDirectory.open(path));
+    return reader.read(run, reader.perhapsNone());
+  }
+
+  private RunView read(Run run, JsonReader.Lines<Observation> observations) {
     Optional<Environment> environment = optional(directory::environment);
     var findings = optional(directory::findings).orElse(List.of());
     var probe = optional(directory::probe).orElse(List.of());
@@ -80,6 +89,9 @@ public final class RunReader {
 
   /** Returns the observations. A crash test run stores any costs with its crash results. */
   private JsonReader.Lines<Observation> measured() {
+    if (directory.exists(TuneResult.FILE)) { // the disk's sync time alone can give the answer
+      return perhapsNone();
+    }
     if (!StoredRun.ofCrashesOnly(directory.path())) {
       return directory.observations();
     }
@@ -93,6 +105,13 @@ public final class RunReader {
               + " driver");
     }
     return new JsonReader.Lines<>(costs, false);
+  }
+
+  private JsonReader.Lines<Observation> perhapsNone() {
+    return directory.exists(RunDirectory.OBSERVATIONS)
+            && !directory.completeObservations().isEmpty()
+        ? directory.observations()
+        : new JsonReader.Lines<>(List.of(), false);
   }
 
   /**

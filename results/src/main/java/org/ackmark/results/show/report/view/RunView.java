@@ -65,6 +65,11 @@ public record RunView(
         .flatMap(_ -> Sweep.of(run, tradeoffs()));
   }
 
+  /** Returns whether the run ended before it had anything to show. */
+  public boolean isEmpty() {
+    return observations.isEmpty() && tuned.isEmpty();
+  }
+
   public LossEvidence evidence() {
     return new LossEvidence(losses, replicaLosses, findings);
   }
