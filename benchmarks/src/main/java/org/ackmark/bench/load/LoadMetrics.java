@@ -13,6 +13,7 @@ import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.ObservationFactory;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.judge.summary.Bottleneck;
 import org.ackmark.results.judge.summary.DiskUse;
 import org.ackmark.results.judge.summary.HostBottleneck;
@@ -62,9 +63,6 @@ record LoadMetrics(
           Limit.Cause.JVM_PAUSE,
           Limit.Cause.COMPILER,
           Limit.Cause.SENDER);
-
-  /** No compiler explains a rate that is missed by this factor. */
-  static final int OVERLOAD_FACTOR = 3;
 
   static String fileName(LoadPlan plan, LogSpec subject, long ratePerSecond, int number) {
     return String.join(
@@ -125,7 +123,7 @@ record LoadMetrics(
                 .metric("plateauChangeAtSeconds", drop.index()));
     boolean missed = verdict().missed();
     WarmUpStats warmth = result().warmth().orElseThrow();
-    boolean overloaded = OVERLOAD_FACTOR * load.acknowledgedInTime() < load.offered();
+    boolean overloaded = RateTrial.OVERLOAD_FACTOR * load.acknowledgedInTime() < load.offered();
     // A little compiling lengthens the tail, but costs no throughput.
     double harmlessCores =
         missed ? WarmUpStats.maxCoresInClosedLoop(log.replicas()) : maxCompilerCores();

@@ -2,7 +2,6 @@ package org.ackmark.bench.load;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.ackmark.results.judge.answer.BackgroundComparison;
 import org.ackmark.results.judge.answer.LoadAnswer;
 import org.ackmark.results.judge.tradeoff.LoadNames;
@@ -42,18 +41,7 @@ record LoadOutcome(
     return LoadNames.of(plan.names().profile(), observations);
   }
 
-  /**
-   * Returns whether every variant meets the objective. Inconclusive if a variant was not measured,
-   * or, without an objective, none was or the effect of the background I/O is not clear.
-   */
   Outcome objective() {
-    boolean allTried =
-        plan.slo().isEmpty()
-            ? !variants.isEmpty() && !BackgroundComparison.anyInconclusive(background)
-            : variants.size() == plan.rows();
-    Outcome ofRest =
-        allTried && answer().sharedMiss().isEmpty() ? Outcome.MET : Outcome.INCONCLUSIVE;
-    return Outcome.ofAll(
-        Stream.concat(Stream.of(ofRest), objectives().stream().map(Objective::outcome)));
+    return answer().outcome(background);
   }
 }

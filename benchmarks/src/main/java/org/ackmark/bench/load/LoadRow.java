@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.answer.SeparateDisk;
+import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Status;
@@ -20,7 +21,7 @@ final class LoadRow {
   private final int recordBytes;
   private final long capacity;
   private final Optional<Gap> droppedSyncs;
-  private final Slo slo; // null for none
+  private final Slo slo;
   private final List<RateTrial> trials = new ArrayList<>();
   private final Rates rates; // unused by a curve
   private OptionalLong found = OptionalLong.empty();
@@ -38,7 +39,7 @@ final class LoadRow {
     this.recordBytes = recordBytes;
     this.capacity = capacity;
     this.droppedSyncs = droppedSyncs.filter(_ -> subject.syncs());
-    this.slo = plan.slo().orElse(null);
+    this.slo = plan.slo().orElse(Slo.NONE);
     this.rates = plan.rates(capacity);
   }
 
@@ -79,7 +80,7 @@ final class LoadRow {
     observer.use(plan, recordBytes);
     trials.add(observer.observe(subject, rate, capacity, plan.stepNs(rate, capacity)));
     if (block == 0) {
-      ladder.ended(rate, trials.getLast().observation().status() == Status.MISSED);
+      ladder.ended(rate, trials.getLast().fate(slo).fellBehind());
     }
     found = plan.searches() ? OptionalLong.empty() : alwaysPassed().max();
   }
@@ -99,8 +100,8 @@ final class LoadRow {
           next = search.next()) {
         long rate = next.getAsLong();
         trials.add(observer.observe(subject, rate, capacity, plan.searchNs(rate)));
-        search.ended(trials.getLast().passed(slo));
-        lowestMiss = trials.getLast().passed(slo) ? lowestMiss : Math.min(lowestMiss, rate);
+        search.ended(trials.getLast().meets(slo));
+        lowestMiss = trials.getLast().meets(slo) ? lowestMiss : Math.min(lowestMiss, rate);
       }
       found = search.found();
     }
@@ -113,7 +114,7 @@ final class LoadRow {
   /** Returns the rates that were measured more than once, and passed each time. */
   private LongStream alwaysPassed() {
     return measuredRates()
-        .filter(rate -> at(rate).size() > 1 && at(rate).stream().allMatch(it -> it.passed(slo)));
+        .filter(rate -> at(rate).size() > 1 && at(rate).stream().allMatch(it -> it.meets(slo)));
   }
 
   private List<RateTrial> at(long rate) {
@@ -138,7 +139,7 @@ final class LoadRow {
         plan.compares() && !plan.searches()
             ? observer.compare(subject, trials.size(), rate, capacity, windowNs)
             : observer.observe(subject, rate, capacity, windowNs));
-    rates.ended(trials.getLast().passed(slo));
+    rates.ended(trials.getLast().meets(slo));
     found = rates.found();
   }
 
@@ -147,7 +148,7 @@ final class LoadRow {
     long rate = found.orElse(LoadPlan.roundedRate(capacity * LoadPlan.COMPARED_PERCENT / 100.0));
     for (int block = 0; block < SeparateDisk.MIN_BLOCKS; block++) {
       trials.add(observer.compare(subject, block, rate, capacity, plan.windowNs(rate)));
-      found = trials.getLast().passed(slo) ? found : OptionalLong.empty();
+      found = trials.getLast().meets(slo) ? found : OptionalLong.empty();
     }
   }
 }

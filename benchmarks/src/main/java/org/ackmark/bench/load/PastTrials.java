@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.model.BackgroundPlace;
 import org.ackmark.results.model.Observation;
 

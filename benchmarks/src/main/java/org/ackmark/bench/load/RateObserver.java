@@ -19,12 +19,15 @@ import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.judge.verdict.SyncDoubts;
 import org.ackmark.results.model.BackgroundPlace;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.ProbePoint;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo;
+import org.ackmark.results.show.table.TrialLine;
 
 /**
  * Runs a load test at one target rate after another, and measures the disk's raw write-and-sync
@@ -197,7 +200,7 @@ public final class RateObserver implements AutoCloseable {
     record.begin(after);
     RateTrial trial = new RateTrial(metrics.observation(before, after), false);
     boolean dropped = subject.syncs() && SyncDoubts.of(recording.results()).dropped().isPresent();
-    progress.end(title, trial.inWords(plan.slo().orElse(null), dropped));
+    progress.end(title, TrialLine.of(trial, plan.slo().orElse(Slo.NONE), dropped));
     return trial;
   }
 

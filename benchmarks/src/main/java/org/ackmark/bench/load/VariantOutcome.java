@@ -8,9 +8,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.objective.Interference;
+import org.ackmark.bench.objective.LargestRecord;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.judge.answer.LoadCurve;
+import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.judge.summary.Sharing;
+import org.ackmark.results.judge.tradeoff.LoadRanking.Row;
 import org.ackmark.results.judge.verdict.CountedSyncs;
 import org.ackmark.results.judge.verdict.Evidence;
 import org.ackmark.results.judge.verdict.Gap;
@@ -81,7 +85,8 @@ record VariantOutcome(
   private static boolean wasOnlyPaused(RateTrial trial, List<RateTrial> all) {
     return had(trial, Interference.PAUSES)
         && all.stream()
-            .anyMatch(each -> each.ratePerSecond() >= trial.ratePerSecond() && each.passed(null));
+            .anyMatch(
+                each -> each.ratePerSecond() >= trial.ratePerSecond() && each.meets(Slo.NONE));
   }
 
   private static boolean had(RateTrial trial, Interference cause) {
@@ -90,7 +95,8 @@ record VariantOutcome(
 
   /** Returns a copy whose rates are marked if their conditions were unusual for the run. */
   VariantOutcome marked(UsualConditions usual) {
-    List<RateTrial> judged = trials.stream().map(trial -> trial.marked(usual)).toList();
+    List<RateTrial> judged =
+        trials.stream().map(trial -> usual.trial(trial.observation())).toList();
     return new VariantOutcome(
         subject, capacityPerSecond, judged, slo, foundPerSecond, droppedSyncs);
   }
@@ -108,9 +114,8 @@ record VariantOutcome(
         trials.stream()
             .filter(trial -> trial.ratePerSecond() == lowest)
             .filter(trial -> !had(trial, Interference.COMPILER))
-            .filter(trial -> trial.missedBySharing(slo).isEmpty())
-            .anyMatch(trial -> trial.outcome(slo.orElse(null)) == Outcome.NOT_MET);
-    boolean metOnce = trials.stream().anyMatch(trial -> trial.passed(slo.orElse(null)));
+            .anyMatch(trial -> trial.outcome(bounds()) == Outcome.NOT_MET);
+    boolean metOnce = trials.stream().anyMatch(trial -> trial.meets(bounds()));
     return (sure && !metOnce) || violation(trials).isPresent()
         ? Outcome.NOT_MET
         : Outcome.INCONCLUSIVE;
@@ -133,7 +138,8 @@ record VariantOutcome(
                       commits >= MIN_COMMITS,
                       "the test had only " + Quantities.count(commits, "commit"),
                       "increase --time");
-              case LARGEST_SIZE -> Gap.ofAll(confirmations(), it -> it.unsentSize(slo));
+              case LARGEST_SIZE ->
+                  Gap.ofAll(confirmations(), it -> LargestRecord.unsent(it, bounds()));
               case REAL_SYNCS -> droppedSyncs;
               case ALL_HOSTS ->
                   lostIn(confirmations())
@@ -157,9 +163,20 @@ record VariantOutcome(
     return HostUse.lostIn(some.stream().map(RateTrial::observation).toList());
   }
 
-  /** Returns the rate that was found, unless it lacks the evidence to meet the objective. */
+  private Slo bounds() {
+    return slo.orElse(Slo.NONE);
+  }
+
+  /**
+   * Returns the rate that was found, unless it lacks the evidence to meet the objective. Without an
+   * objective, it is the highest rate of the log's curve, as in its table.
+   */
   OptionalLong highestPerSecond() {
-    return slo.isEmpty() || judged().passed() ? foundPerSecond : OptionalLong.empty();
+    if (slo.isPresent() || foundPerSecond.isEmpty()) {
+      return judged().passed() ? foundPerSecond : OptionalLong.empty();
+    }
+    List<Row> rows = Row.of(trials.stream().map(RateTrial::observation).toList());
+    return new LoadCurve(subject.label(), rows).highest().stream().mapToLong(Row::rate).findAny();
   }
 
   int recordBytes() {
@@ -213,7 +230,7 @@ record VariantOutcome(
     }
     OptionalLong passed =
         trials.stream()
-            .filter(trial -> trial.passed(slo.orElse(null)))
+            .filter(trial -> trial.meets(bounds()))
             .mapToLong(RateTrial::ratePerSecond)
             .max();
     if (passed.isPresent()) {
@@ -235,7 +252,7 @@ record VariantOutcome(
     long tooFew =
         trials.stream()
             .filter(trial -> !trial.disturbed() && trial.observation().cost().commits() != null)
-            .filter(trial -> trial.outcome(slo.orElse(null)) == Outcome.INCONCLUSIVE)
+            .filter(trial -> trial.outcome(bounds()) == Outcome.INCONCLUSIVE)
             .count();
     boolean repeated =
         trials.stream().map(it -> it.ratePerSecond()).distinct().count() < trials.size();
@@ -256,7 +273,7 @@ record VariantOutcome(
   /** Says that the replicas' shared machine may explain a miss; empty if it can't. */
   private Optional<String> sharing() {
     return trials.stream()
-        .flatMap(trial -> trial.missedBySharing(slo).stream())
+        .flatMap(trial -> trial.missedBySharing(bounds()).stream())
         .findFirst()
         .map(Sharing::excuse);
   }
@@ -266,7 +283,7 @@ record VariantOutcome(
     return trials.stream()
         .filter(trial -> foundPerSecond.isPresent())
         .filter(trial -> trial.ratePerSecond() == foundPerSecond.getAsLong())
-        .filter(trial -> trial.passed(slo.orElse(null)))
+        .filter(trial -> trial.meets(bounds()))
         .toList();
   }
 }

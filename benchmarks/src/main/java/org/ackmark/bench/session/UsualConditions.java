@@ -8,9 +8,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.model.Conditions;
 import org.ackmark.results.model.CpuLoss;
 import org.ackmark.results.model.Guarantee;
+import org.ackmark.results.model.Metric;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.Quantities;
@@ -117,6 +119,24 @@ public final class UsualConditions {
   public Observation marked(Observation observation) {
     String reason = observation.comparable() ? reason(observation) : null;
     return reason == null ? observation : observation.disturbed(reason);
+  }
+
+  /**
+   * Returns a load test, which is disturbed also if it missed its rate under unusual conditions.
+   */
+  public RateTrial trial(Observation load) {
+    String reason = beyondAnyCpu(load) ? outlier(load) : reason(load);
+    return new RateTrial(marked(load), reason != null);
+  }
+
+  /**
+   * Returns whether other processes took the CPU, but far too little to explain the missed rate.
+   */
+  private static boolean beyondAnyCpu(Observation load) {
+    double leftShare = 1 - Metric.CPU_COMPETITION_PERCENT.of(load).orElse(0) / 100;
+    return CpuLoss.competition(load).isPresent()
+        && RateTrial.OVERLOAD_FACTOR * Metric.ACHIEVED_PER_SECOND.of(load).orElse(0)
+            < leftShare * Metric.OFFERED_PER_SECOND.of(load).orElse(0);
   }
 
   /** Describes in a sentence what was unusual; null if nothing was. */

@@ -3,14 +3,15 @@ package org.ackmark.bench.tune;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.EnumSet;
 import java.util.Optional;
-import org.ackmark.bench.load.RateTrial;
 import org.ackmark.bench.objective.Interference;
+import org.ackmark.bench.objective.LargestRecord;
+import org.ackmark.results.judge.load.RateFate;
+import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Metric;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Slo;
-import org.ackmark.results.model.Status;
 import org.ackmark.results.store.latency.LatencyHistogram;
 
 /**
@@ -26,7 +27,7 @@ import org.ackmark.results.store.latency.LatencyHistogram;
  * @param interference a cause outside the log that slowed the commits; null if none was detected
  * @param histogram the histogram of all response times, which callers must not modify; null if it
  *     was not loaded
- * @param unsentSize see {@link RateTrial#unsentSize}
+ * @param unsentSize see {@link LargestRecord#unsent}
  * @param sharing what its replicas share, if it missed the objective and that may be why
  * @param lagged whether a follower fell behind, which no looser bound excuses
  */
@@ -69,10 +70,12 @@ record LoadTestResult(
     Observation observation = trial.observation();
     double behind = observation.metrics().getOrDefault("recordsBehind", 0.0);
     long fastestNs = (long) Metric.FASTEST_RESPONSE_NS.of(observation).orElse(0);
+    Slo bounds = slo.orElse(Slo.NONE);
+    RateFate fate = trial.fate(bounds);
     boolean held =
-        observation.status() == Status.MISSED
+        fate.fellBehind()
             ? isAllowedStall(1e9 * behind / trial.ratePerSecond(), trial.response(), fastestNs, slo)
-            : observation.status() == Status.OK || observation.status() == Status.DISTURBED;
+            : fate == RateFate.SUSTAINED;
     return new LoadTestResult(
         observation.block(),
         trial.ratePerSecond(),
@@ -81,8 +84,8 @@ record LoadTestResult(
         trial.disturbed(),
         Interference.of(observation).orElse(null),
         histogram,
-        trial.unsentSize(slo),
-        trial.missedBySharing(slo),
+        LargestRecord.unsent(trial, bounds),
+        trial.missedBySharing(bounds),
         held && trial.laggingFollower().isPresent());
   }
 

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.load.RateObserver;
-import org.ackmark.bench.load.RateTrial;
 import org.ackmark.bench.session.UsualConditions;
+import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.store.RunDirectory;
 import org.ackmark.results.store.latency.HistogramFiles;
@@ -69,9 +69,7 @@ final class LoadTrials implements SettingTrials {
     List<Observation> observations = observer.observations();
     UsualConditions usual = UsualConditions.of(observations);
     return loads.stream()
-        .map(each ->
-            each.withDisturbed(
-                new RateTrial(observations.get(each.number()), false).marked(usual).disturbed()))
+        .map(each -> each.withDisturbed(usual.trial(observations.get(each.number())).disturbed()))
         .toList();
   }
 }

@@ -27,6 +27,7 @@ import org.ackmark.bench.session.RunConsole;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Observation;

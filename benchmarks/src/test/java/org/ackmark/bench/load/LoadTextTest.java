@@ -26,6 +26,7 @@ import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.judge.summary.DiskUse;
 import org.ackmark.results.judge.tradeoff.LossEvidence;
 import org.ackmark.results.model.Breakdown;
@@ -40,6 +41,7 @@ import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Status;
 import org.ackmark.results.model.ThreadKind;
 import org.ackmark.results.show.table.LoadText;
+import org.ackmark.results.show.table.TrialLine;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,7 +141,7 @@ class LoadTextTest {
   }
 
   private String progress(RateTrial trial) {
-    return trial.inWords(plan.slo().orElseThrow(), false);
+    return TrialLine.of(trial, plan.slo().orElseThrow(), false);
   }
 
   private String render(OptionalLong found, RateTrial... trials) {
@@ -184,10 +186,10 @@ class LoadTextTest {
   @Test
   void shouldBlameOtherProcessesOnlyForAMissThatTheyCanExplain() {
     UsualConditions usual = UsualConditions.of(List.of(withAcknowledged(100_000)));
-    assertFalse(new RateTrial(withAcknowledged(60_000), false).marked(usual).disturbed());
+    assertFalse(usual.trial(withAcknowledged(60_000)).disturbed());
     further.put(Metric.CPU_COMPETITION_PERCENT, 50);
-    assertTrue(new RateTrial(withAcknowledged(60_000), false).marked(usual).disturbed());
-    assertFalse(new RateTrial(withAcknowledged(1_000), false).marked(usual).disturbed());
+    assertTrue(usual.trial(withAcknowledged(60_000)).disturbed());
+    assertFalse(usual.trial(withAcknowledged(1_000)).disturbed());
   }
 
   @Test
@@ -306,10 +308,13 @@ class LoadTextTest {
         new Latency(100_000L, 200_000L, 300_000L, 400_000L, 500_000L, 600_000L, null);
     RateTrial trial = trial(20_000, 100_000, response, List.of());
     assertEquals(response, trial.response());
-    assertEquals("p95 300 µs < 1 ms  passed", trial.inWords(SloParser.parse("p95<1ms"), false));
+    assertEquals(
+        "p95 300 µs < 1 ms  passed", TrialLine.of(trial, SloParser.parse("p95<1ms"), false));
     assertTrue(
-        trial.inWords(SloParser.parse("p95<1ms"), true).endsWith("inconclusive (dropped syncs)"));
-    assertEquals("p90 200 µs >= 150 µs  failed", trial.inWords(SloParser.parse("p90<150us"), true));
+        TrialLine.of(trial, SloParser.parse("p95<1ms"), true)
+            .endsWith("inconclusive (dropped syncs)"));
+    assertEquals(
+        "p90 200 µs >= 150 µs  failed", TrialLine.of(trial, SloParser.parse("p90<150us"), true));
   }
 
   @Test

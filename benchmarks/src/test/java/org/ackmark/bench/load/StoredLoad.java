@@ -3,7 +3,9 @@ package org.ackmark.bench.load;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.store.RunDirectory;
 
 /** Reads a stored load of one log at given rates. */
@@ -15,7 +17,7 @@ public final class StoredLoad {
     List<Observation> observations = files.observations().all();
     List<RateTrial> trials = observations.stream().map(it -> new RateTrial(it, false)).toList();
     OptionalLong found =
-        trials.stream().filter(it -> it.passed(null)).mapToLong(it -> it.ratePerSecond()).max();
+        trials.stream().filter(it -> it.meets(Slo.NONE)).mapToLong(it -> it.ratePerSecond()).max();
     VariantOutcome log =
         new VariantOutcome(
             plan.subjects().getFirst(), 0, trials, plan.slo(), found, Optional.empty());

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ackmark.bench.objective.SloParser;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.model.Breakdown;
 import org.ackmark.results.model.Cost;
@@ -23,6 +24,7 @@ import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Parameters;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.Replication;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Status;
 import org.ackmark.results.model.ThreadKind;
 import org.ackmark.wal.Variant;
@@ -140,6 +142,23 @@ class VariantOutcomeTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"OK, 800", "MISSED, 200"})
+  void shouldNotReportAHigherRateThanTheTableAfterAMiss(Status between, long expected) {
+    Observation middle = trial(400, 2, Cause.NONE).observation();
+    Observation ended =
+        between == Status.OK ? middle : middle.with().status(between).reason("slow").build();
+    VariantOutcome outcome =
+        new VariantOutcome(
+            LogSpec.of(WalOptions.of(Variant.GROUP)),
+            0,
+            List.of(trial(200, 2, Cause.NONE), RateTrial.of(ended), trial(800, 2, Cause.NONE)),
+            Optional.empty(),
+            OptionalLong.of(800),
+            Optional.empty());
+    assertEquals(OptionalLong.of(expected), outcome.highestPerSecond());
+  }
+
+  @ParameterizedTest
   @CsvSource({"true", "false"})
   void shouldExcuseAMissedRateOnASharedDiskAlsoIfItWasDisturbed(boolean disturbed) {
     Observation alone = trial(800, 900, Cause.SHARED_DISK).observation();
@@ -148,7 +167,6 @@ class VariantOutcomeTest {
     Observation missed =
         alone.with().point(alone.point().with(shared)).status(Status.MISSED).reason("slow").build();
     assertEquals(
-        Optional.of("one disk"),
-        new RateTrial(missed, disturbed).missedBySharing(Optional.empty()));
+        Optional.of("one disk"), new RateTrial(missed, disturbed).missedBySharing(Slo.NONE));
   }
 }

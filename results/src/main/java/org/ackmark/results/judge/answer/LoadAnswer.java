@@ -5,6 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.results.judge.load.RateFate;
+import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.judge.summary.Sharing;
 import org.ackmark.results.judge.tradeoff.LoadNames;
 import org.ackmark.results.judge.tradeoff.LoadRanking.Row;
@@ -15,7 +18,6 @@ import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Run;
-import org.ackmark.results.model.Status;
 import org.ackmark.results.model.Terms;
 
 /**
@@ -60,33 +62,46 @@ public record LoadAnswer(
     return sentences;
   }
 
+  /**
+   * Returns whether every log meets the objective. It is inconclusive after a {@link #sharedMiss},
+   * or if a log was not measured. Without an objective one measured log is enough, but the effect
+   * of the background I/O must be clear.
+   */
+  public Outcome outcome(List<BackgroundComparison> background) {
+    boolean allTried =
+        names.slo().terms().isEmpty()
+            ? !trials().isEmpty() && !BackgroundComparison.anyInconclusive(background)
+            : !objectives.isEmpty()
+                && observations.stream().allMatch(it -> RateTrial.ratePerSecond(it) > 0);
+    Outcome ofRest = allTried && sharedMiss().isEmpty() ? Outcome.MET : Outcome.INCONCLUSIVE;
+    return Outcome.ofAll(
+        Stream.concat(Stream.of(ofRest), objectives.stream().map(Objective::outcome)));
+  }
+
   /** Returns whether a log missed a given rate, for a reason other than sharing this machine. */
   public boolean missedGivenRate() {
-    return missedGivenRates().stream().anyMatch(it -> shared(it).isEmpty());
+    return givenRates().anyMatch(it -> it.fate(names.slo()) == RateFate.MISSED);
   }
 
   /** Says that a given rate was missed by replicas that share this machine; empty if none was. */
   public Optional<String> sharedMiss() {
-    return missedGivenRates().stream()
-        .flatMap(trial ->
-            shared(trial).stream()
+    return givenRates()
+        .flatMap(row ->
+            row.sharedMiss(names.slo()).stream()
                 .map(shared ->
                     "%s at %s/s: %s."
                         .formatted(
                             Terms.INCONCLUSIVE,
-                            Quantities.number((long) trial.point().offeredPerSecond()),
+                            Quantities.number(row.rate()),
                             Sharing.excuse(shared))))
         .findFirst();
   }
 
-  private List<Observation> missedGivenRates() {
+  /** Every curve ends with a miss, so only those of given rates decide the answer. */
+  private Stream<Row> givenRates() {
     return names.profile().path("ratesPerSecond").isEmpty()
-        ? List.of()
-        : trials().stream().filter(it -> it.status() == Status.MISSED).toList();
-  }
-
-  private Optional<String> shared(Observation trial) {
-    return Sharing.mayExplainMiss(trial, names.slo().lowestLimitNs());
+        ? Stream.of()
+        : Row.of(trials()).stream();
   }
 
   /**

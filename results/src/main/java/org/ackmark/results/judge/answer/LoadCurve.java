@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.ackmark.results.judge.tradeoff.LoadNames;
 import org.ackmark.results.judge.tradeoff.LoadRanking;
 import org.ackmark.results.judge.tradeoff.LoadRanking.Row;
@@ -15,15 +16,19 @@ import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.Quantities;
-import org.ackmark.results.model.Status;
+import org.ackmark.results.model.Slo;
 
 /**
  * The response times of one log at each offered rate. Immutable.
  *
- * @param steps by rising rate; not empty
+ * @param steps not empty; they are sorted by rising rate
  */
 public record LoadCurve(String name, List<Row> steps) {
   private static final int MAX_NAMED = 4;
+
+  public LoadCurve {
+    steps = steps.stream().sorted(Comparator.comparingLong(Row::rate)).toList();
+  }
 
   /** Returns the curves of a load, the safest first. A log that skipped syncs has none. */
   public static List<LoadCurve> of(LoadNames names, List<Observation> observations) {
@@ -32,10 +37,7 @@ public record LoadCurve(String name, List<Row> steps) {
       return List.of(); // such a run asks another question
     }
     return Groups.by(Row.of(offered), it -> it.point().withoutRate()).values().stream()
-        .map(steps ->
-            new LoadCurve(
-                names.of(steps.getFirst().point()),
-                steps.stream().sorted(Comparator.comparingLong(Row::rate)).toList()))
+        .map(steps -> new LoadCurve(names.of(steps.getFirst().point()), steps))
         .sorted(Comparator.comparing(it -> it.point().guarantee(), Comparator.reverseOrder()))
         .toList();
   }
@@ -71,7 +73,9 @@ public record LoadCurve(String name, List<Row> steps) {
     return curves.size() < (names.hasLadder() ? 1 : 2)
         ? Optional.empty()
         : Optional.of(
-            Phrases.first(MAX_NAMED, "; ", curves.stream().map(LoadCurve::words).toList()) + ".");
+            Phrases.first(
+                    MAX_NAMED, "; ", curves.stream().map(it -> it.words(names.slo())).toList())
+                + ".");
   }
 
   /** Several logs are compared only at one record size, the largest. */
@@ -118,18 +122,38 @@ public record LoadCurve(String name, List<Row> steps) {
 
   /** Returns the heaviest load that was missed above the {@link #highest}; empty if none was. */
   public Optional<Row> overload() {
-    long held = highest().map(Row::rate).orElse(0L);
-    return steps.reversed().stream()
-        .filter(it -> it.rate() > held && it.summary().worst() == Status.MISSED)
-        .findFirst();
+    return misses().reduce((_, heavier) -> heavier);
   }
 
-  private String words() {
+  /** Returns a predicate for the lightest miss above the {@link #highest}; empty without one. */
+  public Optional<String> firstMiss(Slo slo) {
+    return misses().findFirst().map(step -> miss(step, slo));
+  }
+
+  /** Returns the lightest load that was missed although the {@link #highest} is above it. */
+  public Optional<Row> lowerMiss() {
+    long held = highest().map(Row::rate).orElse(0L);
+    return steps.stream().filter(it -> it.rate() < held && it.missedBlocks() > 0).findFirst();
+  }
+
+  private Stream<Row> misses() {
+    long held = highest().map(Row::rate).orElse(0L);
+    return steps.stream().filter(it -> it.rate() > held && it.fate(Slo.NONE).fellBehind());
+  }
+
+  private static String miss(Row step, Slo slo) {
+    return step.sharedMiss(slo)
+        .map(it -> "is inconclusive at %s, where its replicas share %s".formatted(rate(step), it))
+        .orElse("cannot sustain " + rate(step));
+  }
+
+  private String words(Slo slo) {
     Row lowest = steps.getFirst();
     Row highest = highest().orElse(null);
     if (highest == null) {
-      boolean missed = lowest.summary().worst() == Status.MISSED;
-      return name + (missed ? " cannot sustain " : " has no result at ") + rate(lowest);
+      return lowest.fate(slo).fellBehind()
+          ? name + " " + miss(lowest, slo)
+          : name + " has no result at " + rate(lowest);
     }
     return name
         + " sustains "

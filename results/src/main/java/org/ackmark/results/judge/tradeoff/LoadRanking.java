@@ -6,17 +6,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.ackmark.results.judge.load.RateFate;
+import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.judge.summary.Summary;
 import org.ackmark.results.model.BackgroundPlace;
 import org.ackmark.results.model.Groups;
-import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Slo.Statistic;
-import org.ackmark.results.model.Status;
 import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.stats.RatioFamily;
 
@@ -59,14 +60,34 @@ public record LoadRanking(List<Row> rows, LoadNames names) {
       return summary.metrics().get(statistic.metric().label());
     }
 
+    /** Returns the worst fate of its blocks. */
+    public RateFate fate(Slo slo) {
+      return trials().map(it -> it.fate(slo)).max(Comparator.naturalOrder()).orElseThrow();
+    }
+
     public boolean sustained() {
-      return summary.worst() == Status.OK || summary.worst() == Status.DISTURBED;
+      return fate(Slo.NONE) == RateFate.SUSTAINED;
+    }
+
+    public long missedBlocks() {
+      return trials().filter(it -> it.fate(Slo.NONE).fellBehind()).count();
+    }
+
+    /** Returns what its replicas share, if its fate is a {@link RateFate#SHARED_MISS}. */
+    public Optional<String> sharedMiss(Slo slo) {
+      return trials()
+          .filter(it -> fate(slo) == RateFate.SHARED_MISS && it.fate(slo).fellBehind())
+          .flatMap(it -> it.missedBySharing(slo).stream())
+          .findFirst();
+    }
+
+    private Stream<RateTrial> trials() {
+      return blocks.stream().map(RateTrial::of);
     }
 
     /** Returns whether it sustained its rate, and every block met the objective. */
     public boolean meets(Slo slo) {
-      return sustained()
-          && blocks.stream().allMatch(it -> slo.outcome(it.response()) == Outcome.MET);
+      return trials().allMatch(it -> it.meets(slo));
     }
 
     /** Returns the p99 values behind the median, by the number of their block. */
@@ -169,14 +190,19 @@ public record LoadRanking(List<Row> rows, LoadNames names) {
   }
 
   private String clause(Row row) {
-    if (!row.sustained()) {
-      long missed = row.blocks.stream().filter(it -> it.status() == Status.MISSED).count();
-      return row.summary.worst() != Status.MISSED
-          ? "there is no result for ROWS"
-          : 2 * missed > row.blocks.size()
+    return switch (row.fate(names.slo())) {
+      case SUSTAINED -> clauseOfSustained(row);
+      case SHARED_MISS -> "the miss of ROWS is inconclusive";
+      case MISSED ->
+          2 * row.missedBlocks() > row.blocks.size()
               ? "the rate is too high for ROWS"
-              : "ROWS missed the rate in %s of %s blocks".formatted(missed, row.blocks.size());
-    }
+              : "ROWS missed the rate in %s of %s blocks"
+                  .formatted(row.missedBlocks(), row.blocks.size());
+      case NO_RESULT -> "there is no result for ROWS";
+    };
+  }
+
+  private String clauseOfSustained(Row row) {
     if (row.p99Ns() == null) {
       return "there are too few commits for a p99 of ROWS";
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.ackmark.results.judge.answer.LoadCurve;
 import org.ackmark.results.judge.crash.LossLabels;
+import org.ackmark.results.judge.summary.Sharing;
 import org.ackmark.results.judge.tradeoff.LoadNames;
 import org.ackmark.results.judge.tradeoff.LoadRanking.Row;
 import org.ackmark.results.judge.tradeoff.LossEvidence;
@@ -108,8 +109,8 @@ final class CurveTable {
 
   private String cell(LoadCurve curve, Row step) {
     if (!step.sustained()) {
-      long missed = step.blocks().stream().filter(it -> it.status() == Status.MISSED).count();
-      return step.summary().worst() != Status.MISSED
+      long missed = step.missedBlocks();
+      return !step.fate(objective).fellBehind()
           ? Terms.cell(Terms.FAILED)
           : missed == step.blocks().size()
               ? "missed"
@@ -172,6 +173,10 @@ final class CurveTable {
             it -> it.summary().worst() == Status.DISTURBED && it.summary().mark() == Status.OK)) {
       text.beside("  ", "Medians leave out disturbed blocks.");
     }
+    steps().stream()
+        .flatMap(it -> it.sharedMiss(objective).stream())
+        .findFirst()
+        .ifPresent(it -> text.beside("  ", Terms.INCONCLUSIVE + ": " + Sharing.excuse(it) + "."));
     for (LoadCurve curve : curves) {
       curve.steps().stream()
           .flatMap(it -> it.blocks().stream())

@@ -5,32 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import org.ackmark.results.judge.load.RateFate;
+import org.ackmark.results.judge.load.RateTrial;
+import org.ackmark.results.judge.tradeoff.LoadRanking.Row;
 import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.model.Slo;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LoadAnswerTest {
-  /** Returns a load whose three replicas on one machine have missed 5,000/s for this reason. */
+
   private static LoadAnswer missed(List<Long> givenRates, Limit.Cause cause) {
-    LoadRun run = new LoadRun(1, givenRates);
-    run.params =
-        Map.of(
-            "protocol",
-            "log",
-            "replicas",
-            3,
-            "readQuorum",
-            2,
-            "writeQuorum",
-            2,
-            "level",
-            "synced",
-            "placement",
-            "processes");
-    run.observations.add(
-        run.block("group", 5_000, 500).limit(new Limit(cause, "It waits.", null)).missed("slow"));
-    return run.answer();
+    return LoadRun.missedOnOneMachine(givenRates, cause).answer();
   }
 
   @Test
@@ -45,6 +34,23 @@ class LoadAnswerTest {
     LoadAnswer answer = missed(List.of(5_000L), Limit.Cause.LINK_BANDWIDTH);
     assertTrue(answer.missedGivenRate());
     assertEquals(List.of(), answer.verdicts());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SHARED_DISK, SHARED_MISS, INCONCLUSIVE", "LINK_BANDWIDTH, MISSED, NOT_MET"})
+  void shouldNotJudgeARowOtherwiseThanItsTrial(Limit.Cause cause, RateFate fate, Outcome outcome) {
+    LoadAnswer answer = missed(List.of(5_000L), cause);
+    assertEquals(fate, Row.of(answer.trials()).getFirst().fate(Slo.NONE));
+    assertEquals(outcome, RateTrial.of(answer.trials().getFirst()).outcome(Slo.NONE));
+    assertEquals(fate == RateFate.SHARED_MISS, answer.outcome(List.of()) == Outcome.INCONCLUSIVE);
+  }
+
+  @Test
+  void shouldNotExcuseARowWithOneMissThatSharingCannotExplain() {
+    LoadRun run = LoadRun.missedOnOneMachine(List.of(5_000L), Limit.Cause.SHARED_DISK);
+    run.observations.addAll(missed(List.of(5_000L), Limit.Cause.LINK_BANDWIDTH).observations());
+    assertTrue(run.answer().missedGivenRate());
+    assertEquals(Optional.empty(), run.answer().sharedMiss());
   }
 
   @Test

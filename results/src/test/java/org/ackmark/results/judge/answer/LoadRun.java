@@ -35,6 +35,28 @@ public final class LoadRun {
     plan.putAll(Map.of("blocks", blocks, "ratesPerSecond", rates));
   }
 
+  /** Returns a load whose three replicas on one machine have missed 5,000/s for this reason. */
+  public static LoadRun missedOnOneMachine(List<Long> givenRates, Limit.Cause cause) {
+    LoadRun run = new LoadRun(1, givenRates);
+    run.params =
+        Map.of(
+            "protocol",
+            "log",
+            "replicas",
+            3,
+            "readQuorum",
+            2,
+            "writeQuorum",
+            2,
+            "level",
+            "synced",
+            "placement",
+            "processes");
+    run.observations.add(
+        run.block("group", 5_000, 500).limit(new Limit(cause, "It waits.", null)).missed("slow"));
+    return run;
+  }
+
   /** Adds a log, whose p99 in milliseconds is asked for once in each block at each rate. */
   public LoadRun add(String log, long capacity, LongToDoubleFunction p99Ms) {
     List<Long> ladder =

@@ -61,6 +61,11 @@ public final class SampleRun {
     return new SampleRun(path);
   }
 
+  SampleRun observed(List<Observation> more) {
+    observations.addAll(more);
+    return this;
+  }
+
   /** A run in which every chart has something to show. */
   public static Path everything(Path path) {
     SampleRun run = at(path);

@@ -3,13 +3,16 @@ package org.ackmark.results.show.report.chart;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.results.judge.answer.LoadCurve;
 import org.ackmark.results.judge.tradeoff.LoadNames;
+import org.ackmark.results.judge.tradeoff.LoadRanking.Row;
 import org.ackmark.results.model.Groups;
 import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.Metric;
 import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Status;
 import org.ackmark.results.show.report.plot.Axis;
 import org.ackmark.results.show.report.plot.LinePlot;
@@ -42,7 +45,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
           new Line("p50", Metric.RESPONSE_P50_NS.label(), "dashed"));
 
   /** The points of one variant, by rising rate. */
-  record Sweep(String title, String log, List<PointResult> steps) {
+  record Sweep(String title, String log, List<PointResult> steps, Slo slo) {
     String name() {
       return steps.getFirst().name();
     }
@@ -51,35 +54,36 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
       return steps.getFirst().guarantee();
     }
 
-    /**
-     * Returns the last step before the first that was not sustained; any later success was luck.
-     */
-    Optional<PointResult> highestHeld() {
-      return steps.stream().takeWhile(LoadChart::held).reduce((_, later) -> later);
+    LoadCurve curve() {
+      return new LoadCurve(log, steps.stream().map(LoadChart::row).toList());
     }
 
     String fate() {
       boolean puts = steps.getFirst().point().usesStore();
       String unit = puts ? "puts/s into the store" : "commits/s";
       Optional<String> held =
-          highestHeld()
+          curve()
+              .highest()
               .map(step ->
                   "sustains %s %s%s%s"
                       .formatted(
-                          Quantities.rate(step.offeredPerSecond()),
+                          Quantities.rate(step.rate()),
                           unit,
-                          P99.ns(step) == null
+                          step.p99Ns() == null
                               ? ""
-                              : " with a 99th percentile of " + Quantities.time(P99.ns(step)),
-                          status(step) == Status.DISTURBED ? " on a disturbed machine" : ""));
-      Optional<String> missed =
-          steps.stream()
-              .filter(step -> status(step) == Status.MISSED)
-              .findFirst()
-              .map(step -> "cannot sustain " + Quantities.rate(step.offeredPerSecond()) + "/s");
+                              : " with a 99th percentile of " + Quantities.time(step.p99Ns()),
+                          step.summary().worst() == Status.DISTURBED
+                              ? " on a disturbed machine"
+                              : ""));
+      String lower =
+          curve()
+              .lowerMiss()
+              .map(it -> " after a miss at " + Quantities.rate(it.rate()) + "/s")
+              .orElse("");
+      Optional<String> missed = curve().firstMiss(slo);
       return held.isEmpty() && missed.isEmpty()
           ? "failed at the lowest offered rate"
-          : Phrases.joined(", and ", held.orElse(""), missed.orElse(""));
+          : Phrases.joined(", and ", held.orElse("") + lower, missed.orElse(""));
     }
   }
 
@@ -92,12 +96,8 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
             + " Hollow markers show rates that were not sustained.");
   }
 
-  private static Status status(PointResult step) {
-    return step.count(Status.MISSED) > 0 ? Status.MISSED : step.summary().worst();
-  }
-
-  private static boolean held(PointResult step) {
-    return status(step) == Status.OK || status(step) == Status.DISTURBED;
+  private static Row row(PointResult step) {
+    return new Row(step.summary(), step.all());
   }
 
   @Override
@@ -114,7 +114,8 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
     return groups.values().stream()
         .map(steps -> {
           String log = names.of(steps.getFirst().point());
-          return new Sweep(title(log, steps.getFirst(), groups.size() > 1), log, steps);
+          return new Sweep(
+              title(log, steps.getFirst(), groups.size() > 1), log, steps, names.slo());
         })
         .filter(sweep -> sweep.steps.stream().anyMatch(step -> P99.ns(step) != null))
         .sorted(
@@ -140,9 +141,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
     Sweep best =
         sweeps.stream()
             .filter(sweep -> sweep.guarantee() == sweeps.getFirst().guarantee())
-            .max(
-                Comparator.comparingDouble(
-                    s -> s.highestHeld().map(PointResult::offeredPerSecond).orElse(0.0)))
+            .max(Comparator.comparingLong(s -> s.curve().highest().map(Row::rate).orElse(0L)))
             .orElseThrow();
     return best.log + " " + best.fate();
   }
@@ -164,7 +163,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
         .number(
             "longest",
             s -> Quantities.time(s.summary().metrics().get(Metric.RESPONSE_MAX_NS.label())))
-        .text("status", step -> Words.status(status(step)));
+        .text("status", step -> Words.status(step.summary().worst()));
   }
 
   @Override
@@ -184,6 +183,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
   }
 
   private static Spot spot(Line line, PointResult step) {
+    boolean held = row(step).sustained();
     String tooltip =
         "%s at %s/s: %s %s%s"
             .formatted(
@@ -191,7 +191,7 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
                 Quantities.rate(step.offeredPerSecond()),
                 line.name,
                 Quantities.time(line.ns(step)),
-                held(step) ? "" : ", " + Words.status(status(step)));
-    return new Spot(step.offeredPerSecond(), line.ns(step), !held(step), tooltip);
+                held ? "" : ", " + Words.status(step.summary().worst()));
+    return new Spot(step.offeredPerSecond(), line.ns(step), !held, tooltip);
   }
 }

@@ -2,6 +2,7 @@ package org.ackmark.results.show.report.chart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -104,18 +105,22 @@ class HeadlineTest {
   }
 
   private static final Pattern HELD =
-      Pattern.compile("(\\S+) sustains ([\\d,]+) commits/s(?:.*cannot sustain ([\\d,]+)/s)?");
+      Pattern.compile(
+          "(\\S+) sustains ([\\d,]+) commits/s(?:.*?after a miss at ([\\d,]+)/s)?(?:.*cannot"
+              + " sustain ([\\d,]+)/s)?");
 
   private void held(Matcher claim, RunView run, String where) {
     double held = Double.parseDouble(claim.group(2).replace(",", ""));
-    boolean missedBelow =
+    Optional<Double> missedBelow =
         run.points().stream()
             .filter(point -> point.offered() && point.name().equals(claim.group(1)))
-            .filter(point -> point.offeredPerSecond() <= held)
-            .anyMatch(point -> point.count(Status.MISSED) > 0);
-    assertFalse(missedBelow, where);
-    if (claim.group(3) != null) {
-      assertTrue(Double.parseDouble(claim.group(3).replace(",", "")) > held, where);
+            .filter(point -> point.offeredPerSecond() <= held && point.count(Status.MISSED) > 0)
+            .map(PointResult::offeredPerSecond)
+            .min(Double::compare);
+    assertEquals(missedBelow.map(Quantities::rate), Optional.ofNullable(claim.group(3)), where);
+    assertNotEquals(Optional.of(held), missedBelow, where);
+    if (claim.group(4) != null) {
+      assertTrue(Double.parseDouble(claim.group(4).replace(",", "")) > held, where);
     }
   }
 
