@@ -1,12 +1,12 @@
 package org.ackmark.bench.input;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CodingErrorAction;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.yaml.snakeyaml.reader.UnicodeReader;
+import org.ackmark.results.text.Unicode;
 
 /** Reads a user-written text file: UTF-8, or UTF-16 with a byte order mark. */
 public final class TextFile {
@@ -33,7 +33,7 @@ public final class TextFile {
       if (bytes.length > MAX_BYTES) {
         throw new UsageException(place, "the file is larger than 1MiB and can't be a " + noun);
       }
-      String text = new UnicodeReader(new ByteArrayInputStream(bytes)).readAllAsString();
+      String text = Unicode.text(bytes, CodingErrorAction.REPORT);
       if (text.contains("\0")) { // valid UTF-8, but no text: UTF-16 without its mark, or UTF-32
         throw notText(place, noun);
       }

@@ -34,6 +34,9 @@ import org.ackmark.results.store.json.JsonReader;
  * so the runners' speeds play no part. A regression stays open until a night rules it out, or has
  * another base. Immutable.
  *
+ * <p>The rule for a series can't judge these. It learns the noise from earlier runs, whereas each
+ * night here has its own interval, so the first can fail and one clear night ends a regression.
+ *
  * @param nights oldest first
  */
 public record PairedNights(List<Night> nights) {

@@ -1,11 +1,10 @@
 package org.ackmark.results.store.jmh;
 
+import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CodingErrorAction;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -13,6 +12,7 @@ import java.util.regex.Pattern;
 import org.ackmark.results.model.Metric;
 import org.ackmark.results.model.ResultsException;
 import org.ackmark.results.store.json.JsonReader;
+import org.ackmark.results.text.Unicode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -35,7 +35,7 @@ final class JmhCsv {
   private JmhCsv() {}
 
   static List<ObjectNode> read(Path file) {
-    List<List<String>> rows = rows(text(JsonReader.textOf(file)));
+    List<List<String>> rows = rows(text(file));
     List<String> head = rows.getFirst().stream().map(String::strip).toList();
     if (!head.containsAll(NEEDED)) {
       throw new ResultsException(file, "not JSON, nor CSV with " + String.join(", ", NEEDED));
@@ -59,17 +59,12 @@ final class JmhCsv {
     return results;
   }
 
-  /** JMH writes UTF-8, or the platform's encoding before Java 18. PowerShell makes UTF-16 of it. */
-  static String text(byte[] bytes) {
-    if (bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe) {
-      return new String(bytes, StandardCharsets.UTF_16);
+  private static String text(Path file) {
+    try {
+      return Unicode.text(JsonReader.textOf(file), CodingErrorAction.REPORT);
+    } catch (IOException e) {
+      throw new ResultsException(file, 0, "not UTF-8 text; save it as UTF-8", e);
     }
-    String utf8 = new String(bytes, StandardCharsets.UTF_8);
-    boolean valid =
-        utf8.startsWith("\uFEFF") || Arrays.equals(bytes, utf8.getBytes(StandardCharsets.UTF_8));
-    return valid
-        ? utf8.replaceFirst("^\uFEFF", "")
-        : new String(bytes, Charset.forName("windows-1252"));
   }
 
   private static List<List<String>> rows(String text) {

@@ -2,6 +2,7 @@ package org.ackmark.results.store.jmh;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.CodingErrorAction;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import org.ackmark.results.model.Groups;
 import org.ackmark.results.model.Metric;
 import org.ackmark.results.model.ResultsException;
 import org.ackmark.results.store.json.JsonReader;
+import org.ackmark.results.text.Unicode;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -73,7 +75,7 @@ public final class JmhResults {
 
   private static String start(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      return JmhCsv.text(in.readNBytes(4096));
+      return Unicode.text(in.readNBytes(4096), CodingErrorAction.REPLACE); // may cut a character
     } catch (IOException _) {
       return ""; // reading it will report the error
     }

@@ -286,7 +286,7 @@ class JmhRunTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252"})
+  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
   void shouldKeepQuotedTextAsItIs(String charset) throws IOException {
     StoredRun run =
         csv(
@@ -299,6 +299,15 @@ class JmhRunTest {
         List.of("B.m avgt k=é [1.0]", "B.m avgt k= é  [2.0]", "B.m avgt k=\"\né [3.0]"),
         scores(run));
     assertEquals(Instant.parse("2026-01-31T15:30:05Z"), run.run().startedAt());
+  }
+
+  @Test
+  void shouldNotGuessTheEncodingOfCsv() throws IOException {
+    ResultsException refusal =
+        assertThrows(ResultsException.class, () -> csv("windows-1252", "avgt,a.B.m,1,1,ns/op,é"));
+    assertTrue(refusal.problem().contains("save it as UTF-8"), refusal::problem);
+    assertEquals(
+        List.of("B.m avgt k=e [1.0]"), scores(csv("windows-1252", "avgt,a.B.m,1,1,ns/op,e")));
   }
 
   @ParameterizedTest
