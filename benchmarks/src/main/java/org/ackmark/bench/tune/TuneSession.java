@@ -27,7 +27,6 @@ import org.ackmark.results.judge.answer.SeparateDisk;
 import org.ackmark.results.judge.answer.SizeLatencies;
 import org.ackmark.results.judge.crash.CrashClass;
 import org.ackmark.results.judge.tune.TuneResult;
-import org.ackmark.results.judge.tune.TuneWords;
 import org.ackmark.results.judge.verdict.CountedSyncs;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.judge.verdict.SyncDoubts;
@@ -38,6 +37,7 @@ import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.RunStatus;
 import org.ackmark.results.show.table.ShardNotes;
+import org.ackmark.results.show.table.TuneWords;
 import org.ackmark.wal.io.PosixDisk;
 
 /**

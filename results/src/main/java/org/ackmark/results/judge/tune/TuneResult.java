@@ -68,6 +68,8 @@ public record TuneResult(
     implements TuneResultBuilder.With {
   public static final String FILE = "tune.json";
 
+  private static final double CLEAR_GAIN = 1.5;
+
   public TuneResult {
     Checks.text("requirement", requirement);
     Checks.present("outcome", outcome);
@@ -139,6 +141,13 @@ public record TuneResult(
   /** Returns the setting that a looser requirement would allow, if it was measured. */
   public Optional<TunedSetting> looser() {
     return at(Place.LOOSER).filter(setting -> setting.p99Ns() != null).findFirst();
+  }
+
+  /** Omits a small gain: one short trial can't show it, and it is not worth a loss of data. */
+  public Optional<TunedSetting> worthwhileLooser() {
+    Long bestNs = best().p99Ns();
+    return looser()
+        .filter(it -> outcome != Outcome.MET || bestNs == null || CLEAR_GAIN * it.p99Ns() < bestNs);
   }
 
   /** Returns whether a setting's loss bounds are within the requirement. */

@@ -126,7 +126,7 @@ public record TunedSetting(
   }
 
   /** Returns the times that the objective bounds, or else the p99; none if it was not measured. */
-  List<Time> quotedTimes() {
+  public List<Time> quotedTimes() {
     return times != null ? times : time("p99").stream().toList();
   }
 

@@ -136,12 +136,12 @@ public record FileFamily(
   }
 
   /** Returns whether {@link #unsynced} is present, and rests on all writes and their files. */
-  boolean unsyncedKnown() {
+  public boolean unsyncedKnown() {
     return unsynced != null && !mapped && kind != Kind.UNNAMED;
   }
 
   /** Returns whether a sync may have covered writes that were not seen as those of its file. */
-  boolean syncBytesHidden() {
+  public boolean syncBytesHidden() {
     return (mapped || kind == Kind.UNNAMED) && syncs.count() > 0;
   }
 
@@ -150,7 +150,7 @@ public record FileFamily(
    * unless large syncs are frequent and far above it, as in a journal whose header is synced by
    * itself. Then it is the mean.
    */
-  Long syncBytes() {
+  public Long syncBytes() {
     if (syncBytesHidden() || kind == Kind.FOLDERS || syncs.p50Bytes() == null) {
       return null;
     }

@@ -1,53 +1,29 @@
 package org.ackmark.results.judge.watch;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.ackmark.results.model.Quantities;
+import java.util.Objects;
 
-/** Describes how a traced program can lose data although it waits for the disk. Immutable. */
-record HiddenRisks(WatchResult result) {
+/** Decides which files of a traced program can lose data although they are synced. Immutable. */
+public record HiddenRisks(WatchResult result) {
+  /** A timer of one second fires a little less often, and the watch may miss one of its ticks. */
+  public static final double NEARLY_ONE = 0.8;
+
+  /** Data that waits this much longer than two syncs take has waited for a timer, not the disk. */
+  private static final long LAG_NS = 100_000_000;
+
   /** The usual timers of commits tick at least once a second, and checkpoints are much rarer. */
   private static final long MIN_CHECKPOINT_NS = 2_000_000_000;
 
-  /** Returns a sentence for each reason why syncs made nothing durable. */
-  List<String> syncsInVain() {
-    List<String> sentences = new ArrayList<>();
-    List<FileFamily> nameless = result.onDisk(family -> family.namelessSyncs() != null);
-    if (!nameless.isEmpty()) {
-      sentences.add(
-          "%s: a synced file has no name, because it was deleted, replaced or never linked. Its data is lost when the program closes it or crashes."
-              .formatted(Conclusions.names(nameless)));
-    }
-    for (WatchedDisk disk : result.disks()) {
-      List<FileFamily> dropped =
-          result.onDisk(f -> disk.name().equals(f.disk()) && result.syncsDropped(f).isPresent());
-      if (!dropped.isEmpty()) {
-        sentences.add(
-            "Syncs of %s do not make data durable: %s."
-                .formatted(Conclusions.names(dropped), Names.visible(disk.syncsDropped())));
-      }
-    }
-    return sentences;
-  }
-
   /**
-   * Returns a warning if files are written only when a timer syncs them, so that their data seems
-   * not to wait.
+   * Returns the files that are written only when a timer syncs them, so that their data seems not
+   * to wait.
    */
-  Optional<String> ownBuffer() {
-    List<FileFamily> timed =
-        result.onDisk(f ->
-            f.syncIntervalNs() != null
-                && f.kind() != FileFamily.Kind.FOLDERS
-                && !showsInterval(f)
-                && !isBesideALog(f));
-    return timed.stream()
-        .map(FileFamily::syncIntervalNs)
-        .max(Long::compare)
-        .map(ns ->
-            "Syncs of %s seem to follow a timer. If commits wait for it in the program's own buffer, which can't be traced, a crash can take the whole interval of %s."
-                .formatted(Conclusions.names(timed), Quantities.time(ns)));
+  public List<FileFamily> timed() {
+    return result.onDisk(f ->
+        f.syncIntervalNs() != null
+            && f.kind() != FileFamily.Kind.FOLDERS
+            && !showsInterval(f)
+            && !isBesideALog(f));
   }
 
   /**
@@ -78,18 +54,25 @@ record HiddenRisks(WatchResult result) {
   }
 
   private static boolean showsInterval(FileFamily family) {
-    return Conclusions.lags(family)
-        && family.unsynced().longestNs() >= Conclusions.NEARLY_ONE * family.syncIntervalNs();
+    return lags(family) && family.unsynced().longestNs() >= NEARLY_ONE * family.syncIntervalNs();
   }
 
-  /** Returns a warning if {@code sync_file_range} seems to stand in for a sync. */
-  Optional<String> writeBackOnly() {
-    List<FileFamily> files = result.onDisk(f -> f.writeBackNs() != null && f.methods().isEmpty());
-    long ns = files.stream().mapToLong(FileFamily::writeBackNs).sum();
-    return files.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "%s waited %s in sync_file_range, which does not make data durable."
-                .formatted(Conclusions.names(files), Quantities.time(ns)));
+  /** Returns whether written data was left to wait, beyond a sync in progress and its own. */
+  public static boolean lags(FileFamily family) {
+    if (!family.unsyncedKnown()) {
+      return false;
+    }
+    long slowestNs = Objects.requireNonNullElse(family.syncs().latency().maxNs(), 0L);
+    long usualNs = Objects.requireNonNullElse(family.syncs().latency().p50Ns(), slowestNs);
+    // Where writes far outnumber syncs, one slow sync must not hide that they wait for a timer.
+    boolean batched = family.writes().count() > 100 * family.syncs().count();
+    return family.unsynced().longestNs() - 2 * (batched ? usualNs : slowestNs) >= LAG_NS;
+  }
+
+  /** Returns whether the unsynced data of a family may also be in this other one. */
+  public static boolean mayBeLogOf(FileFamily log, FileFamily data) {
+    return log.kind() != FileFamily.Kind.FOLDERS
+        && (log.syncs().count() > data.syncs().count() || !lags(log))
+        && log.syncs().count() > 2;
   }
 }

@@ -1,13 +1,13 @@
 package org.ackmark.results.judge.watch;
 
 /** Sanitises and shortens untrusted file and program names for display. Has no side effects. */
-final class Names {
+public final class Names {
   /** More than this would bury the sentence that holds it. */
   private static final int IN_SENTENCE = 60;
 
   private Names() {}
 
-  static String shown(String name) {
+  public static String shown(String name) {
     return shown(name, IN_SENTENCE, "...");
   }
 
@@ -15,7 +15,7 @@ final class Names {
    * Returns a name without invisible characters. A long one loses its middle, because paths differ
    * at both ends.
    */
-  static String shown(String name, int maxLength, String ellipsis) {
+  public static String shown(String name, int maxLength, String ellipsis) {
     String visible = visible(name);
     // A build server takes a line that begins with :: for a command.
     String safe = visible.strip().startsWith("::") ? "./" + visible : visible;
@@ -28,7 +28,7 @@ final class Names {
     return cut.replaceAll("\\p{Cs}", "?"); // the halves of a character that was cut in two
   }
 
-  static String visible(String text) {
+  public static String visible(String text) {
     return text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", "?");
   }
 }

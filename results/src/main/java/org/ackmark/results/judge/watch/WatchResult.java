@@ -99,7 +99,7 @@ public record WatchResult(
   }
 
   /** Returns the wanted families, except for those in memory. */
-  List<FileFamily> onDisk(Predicate<FileFamily> wanted) {
+  public List<FileFamily> onDisk(Predicate<FileFamily> wanted) {
     return families.stream().filter(f -> !inMemory(f)).filter(wanted).toList();
   }
 
@@ -109,7 +109,7 @@ public record WatchResult(
   }
 
   /** Returns whether data may have been synced in a way that was not seen. */
-  boolean mayHaveMissedSyncs() {
+  public boolean mayHaveMissedSyncs() {
     return lostEvents > 0
         || unnamedSyncs() > 0
         || has(BlindSpot.Cause.ASYNC_IO)
@@ -121,12 +121,12 @@ public record WatchResult(
   }
 
   /** Returns which layer drops the syncs of a family; empty if none does, or it was not synced. */
-  Optional<String> syncsDropped(FileFamily family) {
+  public Optional<String> syncsDropped(FileFamily family) {
     return disk(family).filter(_ -> !family.methods().isEmpty()).map(WatchedDisk::syncsDropped);
   }
 
   /** Returns the number of syncs that may have been those of any family. */
-  long unnamedSyncs() {
+  public long unnamedSyncs() {
     return families.stream()
         .filter(family -> family.kind() == FileFamily.Kind.UNNAMED)
         .mapToLong(family -> family.syncs().count())

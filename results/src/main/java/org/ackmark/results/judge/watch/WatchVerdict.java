@@ -64,7 +64,7 @@ public record WatchVerdict(WatchResult result, List<FileFamily> families) {
    * Returns whether a family's data was durable after its longest unsynced time. A failure is
    * worded for a cell of the table.
    */
-  static Verdict of(WatchResult result, FileFamily family) {
+  public static Verdict of(WatchResult result, FileFamily family) {
     if (result.inMemory(family)) {
       return new Verdict.Failed("in memory");
     } else if (family.namelessSyncs() != null) {

@@ -44,7 +44,7 @@ public final class ComparisonTable {
 
   private ComparisonTable(Comparison comparison, boolean all) {
     this.comparison = comparison;
-    this.ordered = EffectCells.ordered(comparison.effects());
+    this.ordered = EffectRows.ordered(comparison.effects());
     this.judged = ordered.stream().filter(Effect::primary).toList();
     this.names = comparison.names();
     this.brief = !all && judged.size() > (ordered.size() > MAX_ROWS ? 1 : 2);
@@ -130,10 +130,10 @@ public final class ComparisonTable {
       return;
     }
     List<Effect> rows = brief ? judged.stream().limit(MAX_NAMED).toList() : ordered;
-    Columns<Effect> whole = EffectCells.columns(rows, names, false);
+    Columns<Effect> whole = EffectRows.columns(rows, names, false);
     List<Effect> folded = brief ? rows.stream().limit(3).toList() : rows; // of 2 or 3 lines each
     text.fitted(it ->
-        new Document().table(it.fits(whole) ? whole : EffectCells.columns(folded, names, true)));
+        new Document().table(it.fits(whole) ? whole : EffectRows.columns(folded, names, true)));
     if (brief) {
       List<String> counts = new ArrayList<>();
       Groups.by(judged, Effect::outcome).forEach((it, all) -> counts.add(all.size() + " " + it));

@@ -109,7 +109,7 @@ public final class StepSummary {
   private static List<String> table(List<EvaluatedEffect> rows) {
     Columns<EvaluatedEffect> table =
         Columns.of(rows)
-            .text("Verdict", it -> EffectCells.verdict(it.outcome(), it.effect()))
+            .text("Verdict", it -> EffectRows.verdict(it.outcome(), it.effect()))
             .text("Point", EvaluatedEffect::title)
             .text("Metric", it -> it.effect().metric())
             .number("Base", it -> EffectCells.value(it.effect(), it.effect().base()))

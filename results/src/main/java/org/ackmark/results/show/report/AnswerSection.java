@@ -8,7 +8,6 @@ import org.ackmark.results.judge.answer.LoadAnswer;
 import org.ackmark.results.judge.sweep.Sweep;
 import org.ackmark.results.judge.tradeoff.Tradeoff;
 import org.ackmark.results.judge.tradeoff.Tradeoffs;
-import org.ackmark.results.judge.tune.TuneWords;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Replication;
 import org.ackmark.results.show.report.chart.Chart;
@@ -16,6 +15,7 @@ import org.ackmark.results.show.report.chart.Charts;
 import org.ackmark.results.show.report.svg.Element;
 import org.ackmark.results.show.report.view.RunView;
 import org.ackmark.results.show.table.TuneText;
+import org.ackmark.results.show.table.TuneWords;
 import org.ackmark.results.show.table.WorkingVariants;
 import org.ackmark.results.text.Wrapping;
 

@@ -13,7 +13,6 @@ import org.ackmark.results.judge.watch.FileFamily;
 import org.ackmark.results.judge.watch.FileFamily.Step;
 import org.ackmark.results.judge.watch.SlowCall;
 import org.ackmark.results.judge.watch.WatchResult;
-import org.ackmark.results.judge.watch.WatchWords;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.show.report.plot.Axis;
 import org.ackmark.results.show.report.plot.LinePlot;
@@ -25,6 +24,7 @@ import org.ackmark.results.show.report.plot.Spot;
 import org.ackmark.results.show.report.plot.Stroke;
 import org.ackmark.results.show.report.svg.Element;
 import org.ackmark.results.show.report.svg.Shape;
+import org.ackmark.results.show.watch.WatchWords;
 import org.ackmark.results.text.Wrapping;
 
 /**

@@ -9,7 +9,6 @@ import org.ackmark.results.judge.answer.SizeLatencies;
 import org.ackmark.results.judge.tune.Alternative;
 import org.ackmark.results.judge.tune.KnobCurve;
 import org.ackmark.results.judge.tune.TuneResult;
-import org.ackmark.results.judge.tune.TuneWords;
 import org.ackmark.results.judge.tune.TunedSetting;
 import org.ackmark.results.judge.tune.TunedSetting.Place;
 import org.ackmark.results.model.Quantities;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.ackmark.results.judge.tune.TunedSetting.Place;
 import org.ackmark.results.model.Objective.Outcome;
+import org.ackmark.results.show.table.TuneWords;
 import org.ackmark.results.store.RunDirectory;
 import org.ackmark.results.store.json.Redactor;
 import org.junit.jupiter.api.io.TempDir;

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.tune.TuneResult;
-import org.ackmark.results.judge.tune.TuneWords;
 import org.ackmark.results.judge.tune.TunedSetting;
 import org.ackmark.results.judge.tune.TunedSetting.Place;
 import org.ackmark.results.model.Phrases;
@@ -18,6 +17,7 @@ import org.ackmark.results.show.report.plot.LanePlot.Label;
 import org.ackmark.results.show.report.plot.Picture;
 import org.ackmark.results.show.report.svg.Shape;
 import org.ackmark.results.show.report.view.RunView;
+import org.ackmark.results.show.table.TuneWords;
 import org.ackmark.results.text.Columns;
 
 /**

@@ -1,12 +1,23 @@
-package org.ackmark.results.judge.watch;
+package org.ackmark.results.show.watch;
+
+import static org.ackmark.results.judge.watch.HiddenRisks.NEARLY_ONE;
+import static org.ackmark.results.judge.watch.HiddenRisks.lags;
+import static org.ackmark.results.judge.watch.HiddenRisks.mayBeLogOf;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import org.ackmark.results.judge.watch.FileFamily;
 import org.ackmark.results.judge.watch.FileFamily.Kind;
+import org.ackmark.results.judge.watch.HiddenRisks;
+import org.ackmark.results.judge.watch.Names;
+import org.ackmark.results.judge.watch.Renames;
+import org.ackmark.results.judge.watch.WatchResult;
+import org.ackmark.results.judge.watch.WatchVerdict;
+import org.ackmark.results.judge.watch.WatchedDisk;
 import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Quantities;
 
@@ -16,17 +27,11 @@ import org.ackmark.results.model.Quantities;
  * because the trace does not show which writes the program acknowledges or what its files are for.
  */
 public final class Conclusions {
-  /** A timer of one second fires a little less often, and the watch may miss one of its ticks. */
-  static final double NEARLY_ONE = 0.8;
-
   private static final int MAX_SYNCED = 3;
   private static final int MAX_NAMES = 3;
 
   /** A family whose syncs take less than this share of the leader's does not matter for speed. */
   private static final double MINOR = 0.05;
-
-  /** Data that waits this much longer than two syncs take has waited for a timer, not the disk. */
-  private static final long LAG_NS = 100_000_000;
 
   /** From this rate on, a family is described by its rate even if some of its data waits. */
   private static final double FREQUENT = 10;
@@ -52,8 +57,7 @@ public final class Conclusions {
   }
 
   private List<String> all() {
-    HiddenRisks risks = new HiddenRisks(result);
-    sentences.addAll(risks.syncsInVain());
+    syncsInVain();
     List<FileFamily> synced = result.onDisk(family -> !family.methods().isEmpty());
     long leaderNs = synced.stream().mapToLong(f -> f.syncs().totalNs()).max().orElse(0);
     synced.stream()
@@ -61,9 +65,9 @@ public final class Conclusions {
         .sorted(Comparator.comparing(family -> family.kind() == Kind.FOLDERS))
         .limit(MAX_SYNCED)
         .forEach(family -> sentences.add(synced(family, synced) + failures(family) + "."));
-    risks.ownBuffer().ifPresent(sentences::add);
+    ownBuffer().ifPresent(sentences::add);
     neverSynced();
-    risks.writeBackOnly().ifPresent(sentences::add);
+    writeBackOnly().ifPresent(sentences::add);
     renamedUnsynced();
     if (warnedOfLoss && result.mayHaveMissedSyncs()) {
       long unnamed = result.unnamedSyncs();
@@ -101,24 +105,6 @@ public final class Conclusions {
             : name + " " + howOften(family) + (size == null ? "" : ", " + size + " at a time");
     String waited = lags(family) ? "; some of its data stayed unsynced for " + longest(family) : "";
     return pace + busy(family) + waited;
-  }
-
-  private static boolean mayBeLogOf(FileFamily log, FileFamily data) {
-    return log.kind() != Kind.FOLDERS
-        && (log.syncs().count() > data.syncs().count() || !lags(log))
-        && log.syncs().count() > 2;
-  }
-
-  /** Returns whether written data was left to wait, beyond a sync in progress and its own. */
-  static boolean lags(FileFamily family) {
-    if (!family.unsyncedKnown()) {
-      return false;
-    }
-    long slowestNs = Objects.requireNonNullElse(family.syncs().latency().maxNs(), 0L);
-    long usualNs = Objects.requireNonNullElse(family.syncs().latency().p50Ns(), slowestNs);
-    // Where writes far outnumber syncs, one slow sync must not hide that they wait for a timer.
-    boolean batched = family.writes().count() > 100 * family.syncs().count();
-    return family.unsynced().longestNs() - 2 * (batched ? usualNs : slowestNs) >= LAG_NS;
   }
 
   /** Returns whether its syncs are spread over the watch, unlike those of one checkpoint. */
@@ -173,6 +159,46 @@ public final class Conclusions {
   private static String failures(FileFamily family) {
     long failed = family.syncs().failed();
     return failed == 0 ? "" : "; " + Quantities.count(failed, "sync") + " failed";
+  }
+
+  /** Adds a sentence for each reason why syncs made nothing durable. */
+  private void syncsInVain() {
+    List<FileFamily> nameless = result.onDisk(family -> family.namelessSyncs() != null);
+    if (!nameless.isEmpty()) {
+      sentences.add(
+          "%s: a synced file has no name, because it was deleted, replaced or never linked. Its data is lost when the program closes it or crashes."
+              .formatted(names(nameless)));
+    }
+    for (WatchedDisk disk : result.disks()) {
+      List<FileFamily> dropped =
+          result.onDisk(f -> disk.name().equals(f.disk()) && result.syncsDropped(f).isPresent());
+      if (!dropped.isEmpty()) {
+        sentences.add(
+            "Syncs of %s do not make data durable: %s."
+                .formatted(names(dropped), Names.visible(disk.syncsDropped())));
+      }
+    }
+  }
+
+  private Optional<String> ownBuffer() {
+    List<FileFamily> timed = new HiddenRisks(result).timed();
+    return timed.stream()
+        .map(FileFamily::syncIntervalNs)
+        .max(Long::compare)
+        .map(ns ->
+            "Syncs of %s seem to follow a timer. If commits wait for it in the program's own buffer, which can't be traced, a crash can take the whole interval of %s."
+                .formatted(names(timed), Quantities.time(ns)));
+  }
+
+  /** Returns a warning if {@code sync_file_range} seems to stand in for a sync. */
+  private Optional<String> writeBackOnly() {
+    List<FileFamily> files = result.onDisk(f -> f.writeBackNs() != null && f.methods().isEmpty());
+    long ns = files.stream().mapToLong(FileFamily::writeBackNs).sum();
+    return files.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "%s waited %s in sync_file_range, which does not make data durable."
+                .formatted(names(files), Quantities.time(ns)));
   }
 
   private void neverSynced() {
@@ -258,7 +284,7 @@ public final class Conclusions {
         .formatted(program, during);
   }
 
-  static String names(List<FileFamily> families) {
+  private static String names(List<FileFamily> families) {
     List<String> names = new ArrayList<>();
     int named = families.size() > MAX_NAMES ? MAX_NAMES - 1 : families.size();
     families.subList(0, named).forEach(family -> names.add(Names.shown(family.name())));

@@ -1,4 +1,4 @@
-package org.ackmark.results.judge.watch;
+package org.ackmark.results.show.watch;
 
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -8,7 +8,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.judge.watch.BlindSpot;
+import org.ackmark.results.judge.watch.FileFamily;
 import org.ackmark.results.judge.watch.FileFamily.Calls;
+import org.ackmark.results.judge.watch.Names;
+import org.ackmark.results.judge.watch.Renames;
+import org.ackmark.results.judge.watch.SlowCall;
+import org.ackmark.results.judge.watch.WatchResult;
+import org.ackmark.results.judge.watch.WatchVerdict;
 import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Terms;

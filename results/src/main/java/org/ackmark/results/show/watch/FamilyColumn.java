@@ -1,8 +1,12 @@
-package org.ackmark.results.judge.watch;
+package org.ackmark.results.show.watch;
 
 import java.util.stream.Collectors;
 import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.judge.watch.FileFamily;
 import org.ackmark.results.judge.watch.FileFamily.Calls;
+import org.ackmark.results.judge.watch.HiddenRisks;
+import org.ackmark.results.judge.watch.WatchResult;
+import org.ackmark.results.judge.watch.WatchVerdict;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.text.Columns;
 
@@ -105,7 +109,7 @@ public enum FamilyColumn {
     } else if (count <= 2) {
       return Conclusions.times(count);
     }
-    return rate >= Conclusions.NEARLY_ONE ? Quantities.rate(rate) : Conclusions.every(rate);
+    return rate >= HiddenRisks.NEARLY_ONE ? Quantities.rate(rate) : Conclusions.every(rate);
   }
 
   private static String unsynced(WatchResult result, FileFamily family) {
@@ -125,6 +129,6 @@ public enum FamilyColumn {
     return family.unsyncedKnown()
         && (WatchVerdict.of(result, family).passed()
             || family.unsynced().stillWaiting()
-            || Conclusions.lags(family));
+            || HiddenRisks.lags(family));
   }
 }

@@ -1,15 +1,22 @@
-package org.ackmark.results.judge.watch;
+package org.ackmark.results.show.watch;
 
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.ackmark.results.judge.watch.BlindSpot;
+import org.ackmark.results.judge.watch.FileFamily;
 import org.ackmark.results.judge.watch.FileFamily.Calls;
 import org.ackmark.results.judge.watch.FileFamily.Kind;
 import org.ackmark.results.judge.watch.FileFamily.MethodCount;
 import org.ackmark.results.judge.watch.FileFamily.Step;
 import org.ackmark.results.judge.watch.FileFamily.Unsynced;
+import org.ackmark.results.judge.watch.Renames;
+import org.ackmark.results.judge.watch.SlowCall;
 import org.ackmark.results.judge.watch.SlowCall.Waited;
+import org.ackmark.results.judge.watch.SyncMethod;
+import org.ackmark.results.judge.watch.WatchResult;
+import org.ackmark.results.judge.watch.WatchedDisk;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.SchemaVersion;
 

@@ -1,4 +1,4 @@
-package org.ackmark.results.judge.tune;
+package org.ackmark.results.show.table;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,14 +10,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.ackmark.results.judge.crash.LossBound;
+import org.ackmark.results.judge.tune.Alternative;
+import org.ackmark.results.judge.tune.TuneResult;
+import org.ackmark.results.judge.tune.TunedSetting;
 import org.ackmark.results.judge.tune.TunedSetting.Time;
-import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Quantities;
 
 /** Formats a tuning result as sentences for both the terminal and the HTML report. Immutable. */
 public record TuneWords(TuneResult result) {
-  private static final double CLEAR_GAIN = 1.5;
   private static final Pattern QUORUM = Pattern.compile(" on (\\d+)/(\\d+)/(\\d+) (\\w+)");
 
   public String answer() {
@@ -109,8 +110,7 @@ public record TuneWords(TuneResult result) {
       }
     }
     result
-        .looser()
-        .filter(this::gains)
+        .worthwhileLooser()
         .ifPresent(looser ->
             remarks.add(
                 "If you can accept losing %s, consider %s: its p99 was about %s in one short trial."
@@ -131,14 +131,6 @@ public record TuneWords(TuneResult result) {
     List<String> times = new ArrayList<>();
     planNs.forEach((name, ns) -> times.add("a " + name + " of " + Quantities.time(ns)));
     return Phrases.listed("and", times);
-  }
-
-  /** One short trial can't show a small gain, and none is worth a loss of data. */
-  private boolean gains(TunedSetting looser) {
-    Long bestNs = result.best().p99Ns();
-    return result.outcome() != Outcome.MET
-        || bestNs == null
-        || CLEAR_GAIN * looser.p99Ns() < bestNs;
   }
 
   /** Returns why a setting was not chosen, or its measurements if those are the reason. */

@@ -1,14 +1,16 @@
-package org.ackmark.results.judge.watch;
+package org.ackmark.results.show.watch;
 
-import static org.ackmark.results.judge.watch.SampleWatch.MS;
+import static org.ackmark.results.show.watch.SampleWatch.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.ackmark.results.judge.watch.BlindSpot;
 import org.ackmark.results.judge.watch.BlindSpot.Cause;
 import org.ackmark.results.judge.watch.FileFamily.Kind;
 import org.ackmark.results.judge.watch.FileFamily.Unsynced;
+import org.ackmark.results.judge.watch.Renames;
 import org.junit.jupiter.api.Test;
 
 class ConclusionsTest {

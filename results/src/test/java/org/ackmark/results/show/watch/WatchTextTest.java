@@ -1,10 +1,11 @@
-package org.ackmark.results.judge.watch;
+package org.ackmark.results.show.watch;
 
-import static org.ackmark.results.judge.watch.SampleWatch.MS;
+import static org.ackmark.results.show.watch.SampleWatch.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.ackmark.results.judge.watch.WatchResult;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 

@@ -1,10 +1,16 @@
-package org.ackmark.results.judge.watch;
+package org.ackmark.results.show.watch;
 
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.ackmark.results.judge.watch.FileFamily;
+import org.ackmark.results.judge.watch.Names;
+import org.ackmark.results.judge.watch.SlowCall;
+import org.ackmark.results.judge.watch.WatchResult;
+import org.ackmark.results.judge.watch.WatchVerdict;
+import org.ackmark.results.judge.watch.WatchedDisk;
 import org.ackmark.results.model.Groups;
 import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Quantities;
