@@ -1,7 +1,5 @@
 package org.ackmark.results.judge.answer;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,13 +7,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.ackmark.results.judge.crash.Coverage;
-import org.ackmark.results.judge.crash.CoverageText;
 import org.ackmark.results.judge.crash.MeasuredLoad;
-import org.ackmark.results.judge.summary.HostBottleneck;
 import org.ackmark.results.judge.summary.Summary;
 import org.ackmark.results.judge.tradeoff.DropCheck;
-import org.ackmark.results.judge.tradeoff.RatioCause;
 import org.ackmark.results.judge.tradeoff.RowLoss;
 import org.ackmark.results.judge.tradeoff.Survival;
 import org.ackmark.results.judge.tradeoff.Sustained;
@@ -50,8 +44,6 @@ record Choices(
   /** Further names are only counted. */
   static final int MAX_NAMED = 3;
 
-  private static final MathContext DIGITS = new MathContext(3); // the fourth digit is noise
-
   /** A write is a stall if it takes this long, and so many times the p99. */
   private static final long STALL_NS = 50_000_000;
 
@@ -82,7 +74,7 @@ record Choices(
           .forEach(notes::add);
     }
     choices.stream()
-        .flatMap(it -> beyondTest(it.taken()).stream())
+        .flatMap(it -> ChoiceWords.beyondTest(it.taken()).stream())
         .findFirst()
         .ifPresent(notes::add);
     if (main.rows().stream().allMatch(row -> row.observations().size() == 1)) {
@@ -129,22 +121,7 @@ record Choices(
                 .filter(PairedRatio::above)
                 .map(ratio ->
                     "With the same guarantee, %s has %s."
-                        .formatted(taken.title(), price(taken, ratio, row))));
-  }
-
-  private static MeasuredLoad load(Tradeoff row) {
-    return MeasuredLoad.of(row.observations().getFirst());
-  }
-
-  private static Optional<Coverage> covered(Tradeoff row) {
-    return Optional.ofNullable(row.loses().powerLoss().coverage())
-        .or(() -> Optional.ofNullable(row.loses().processCrash().coverage()));
-  }
-
-  private static Optional<String> beyondTest(Tradeoff row) {
-    return covered(row)
-        .flatMap(it -> MeasuredLoad.beyond(it, List.of(load(row))))
-        .map(how -> row.title() + " " + how + ".");
+                        .formatted(taken.title(), words().price(taken, ratio, row))));
   }
 
   /** Whoever allows a busy machine has asked for figures despite it, and gets no verdict. */
@@ -214,9 +191,9 @@ record Choices(
         Stream.of(main, loads.getFirst())
             .distinct()
             .flatMap(load -> choice(need, load).stream())
-            .map(this::pick)
+            .map(words()::pick)
             .toList();
-    boolean thirdParty = load(taken).thirdParty();
+    boolean thirdParty = MeasuredLoad.of(taken.observations().getFirst()).thirdParty();
     Optional<Gap> untested =
         Gap.unless(
                 need.cells(taken).stream().allMatch(it -> it.check() == RowLoss.Check.CONFIRMED),
@@ -236,7 +213,12 @@ record Choices(
             .or(() -> unmeasured(need, choice.get()));
     Answer answer =
         judge(!taken.isAlone())
-            .answer(need.words(), picks, remark(need, taken), need.power() != null, untested);
+            .answer(
+                need.words(),
+                picks,
+                ChoiceWords.remark(need, taken),
+                need.power() != null,
+                untested);
     return priced(answer, taken, all.stream().map(Choice::taken).toList());
   }
 
@@ -289,6 +271,7 @@ record Choices(
   }
 
   private Optional<String> stalls(List<Choice> choices) {
+    Tail tail = Tail.of(main.rows());
     List<String> found = new ArrayList<>();
     for (Tradeoff row : choices.stream().map(Choice::taken).distinct().toList()) {
       Stream.concat(
@@ -297,8 +280,8 @@ record Choices(
           .map(it -> it.latency().maxNs())
           .filter(Objects::nonNull)
           .max(Long::compare)
-          .filter(ns ->
-              tail().ns(row) != null && ns >= Math.max(STALL_NS, STALL_FACTOR * tail().ns(row)))
+          .filter(
+              ns -> tail.ns(row) != null && ns >= Math.max(STALL_NS, STALL_FACTOR * tail.ns(row)))
           .ifPresent(ns -> found.add(Quantities.time(ns) + " for " + row.title()));
     }
     return found.isEmpty()
@@ -328,67 +311,14 @@ record Choices(
         .flatMap(base ->
             taken
                 .ratioTo(base)
-                .map(ratio -> answer.priced(price(taken, ratio, base), ratio))
+                .map(ratio -> answer.priced(words().price(taken, ratio, base), ratio))
                 .stream())
         .findFirst()
-        .orElseGet(() -> answer.priced(rate(taken), null));
+        .orElseGet(() -> answer.priced(words().rate(taken), null));
   }
 
-  private Tail tail() {
-    return Tail.of(main.rows());
-  }
-
-  private String price(Tradeoff taken, PairedRatio ratio, Tradeoff base) {
-    Long ns = tail().ns(taken);
-    Long baseNs = tail().ns(base);
-    boolean worseTail = ratio.above() && ns != null && baseNs != null && ns > 2 * baseNs;
-    return "%s the throughput of %s (%s)%s%s"
-        .formatted(
-            ratio.times(),
-            base.title(),
-            ratio.uncertainty(),
-            worseTail
-                ? ", but a %s of %s instead of %s"
-                    .formatted(tail().words(), Quantities.time(ns), Quantities.time(baseNs))
-                : "",
-            taken.quorum().equals(base.quorum()) ? "" : RatioCause.of(List.of(taken)));
-  }
-
-  private String rate(Tradeoff row) {
-    double rounded = BigDecimal.valueOf(row.perSecond()).round(DIGITS).doubleValue();
-    return "%s %ss/s".formatted(Quantities.rate(rounded), main.operation());
-  }
-
-  private Answer.Pick pick(Choice choice) {
-    Tradeoff row = choice.taken();
-    return new Answer.Pick(
-        row.name(),
-        row.title(),
-        rate(row)
-            + " with "
-            + row.point().loadWords()
-            + (tail().ns(row) == null
-                ? ""
-                : ", " + tail().words() + " " + Quantities.time(tail().ns(row))),
-        Stream.concat(choice.equal().stream(), choice.tooNoisy().stream())
-            .map(Tradeoff::name)
-            .toList(),
-        choice.tooNoisy().stream().map(Tradeoff::name).toList());
-  }
-
-  private static String remark(Need need, Tradeoff taken) {
-    String with = covered(taken).map(it -> ", with " + CoverageText.of(it, List.of())).orElse("");
-    long crashes = need.cells(taken).stream().mapToLong(RowLoss::crashes).min().orElseThrow();
-    return Phrases.joined(
-        " ",
-        crashes == 0
-            ? ""
-            : "%s kept that promise in %s%s."
-                .formatted(taken.title(), Quantities.count(crashes, "crash state"), with),
-        need.machine()
-            ? "If the leader's machine fails, writes wait until you start another leader."
-            : "",
-        HostBottleneck.slowestOf(Summary.used(taken.observations())).orElse(""));
+  private ChoiceWords words() {
+    return new ChoiceWords(main);
   }
 
   private Optional<String> named(Predicate<Tradeoff> which) {
