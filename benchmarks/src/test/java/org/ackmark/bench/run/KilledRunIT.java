@@ -150,7 +150,9 @@ class KilledRunIT {
   /** Returns the sizes of the results, and the names in the data directory. Both may change. */
   private Map<String, Long> files() {
     Map<String, Long> files = new TreeMap<>();
-    entries(out.toFile()).forEach(file -> files.put(file.getPath(), file.length()));
+    Stream.of(out, out.resolve("histograms"))
+        .flatMap(folder -> entries(folder.toFile()))
+        .forEach(file -> files.put(file.getPath(), file.length()));
     entries(data.toFile())
         .flatMap(entry -> Stream.concat(Stream.of(entry), entries(entry)))
         .filter(file -> !file.getName().startsWith("."))
