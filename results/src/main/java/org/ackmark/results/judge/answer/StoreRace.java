@@ -20,7 +20,6 @@ import org.ackmark.results.model.Groups;
 import org.ackmark.results.model.Metric;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Status;
-import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.stats.RatioFamily;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
@@ -51,10 +50,6 @@ public final class StoreRace {
       Comparator.comparingInt((List<Tradeoff> alike) -> alike.getFirst().point().writers())
           .thenComparing(alike -> alike.getFirst().point().threadKind())
           .thenComparing(alike -> load(alike.getFirst()).toString());
-  private static final Comparator<Tradeoff> BEST =
-      Comparator.comparing((Tradeoff it) -> it.point().guarantee())
-          .thenComparingDouble(Tradeoff::perSecond);
-
   private final List<Tradeoff> points;
   private final List<Row> rows;
 
@@ -166,7 +161,9 @@ public final class StoreRace {
 
   /** The puts of Ackmark's fastest store with the strongest guarantee, at the largest size. */
   private Optional<Tradeoff> ownPuts() {
-    return putsOfLargest().filter(it -> !isForeign(it) && it.hasReliableRate()).max(BEST);
+    return putsOfLargest()
+        .filter(it -> !isForeign(it) && it.hasReliableRate())
+        .max(Rivalry.STRENGTH);
   }
 
   private Stream<Tradeoff> putsOfLargest() {
@@ -196,20 +193,21 @@ public final class StoreRace {
 
   private Optional<String> comparedPuts(Tradeoff own) {
     List<String> ratios = new ArrayList<>();
-    Optional<Tradeoff> rival =
+    Optional<Rivalry> rival =
         putsOfLargest()
             .filter(it -> isForeign(it) && it.unchecked() == own.unchecked())
-            .max(BEST)
-            .filter(other -> other.point().guarantee().compareTo(own.point().guarantee()) <= 0);
-    Optional<Tradeoff> log = bareLog(own);
+            .max(Rivalry.STRENGTH)
+            .map(other -> new Rivalry(own, other))
+            .filter(Rivalry::isFair);
+    Optional<Rivalry> log = bareLog(own).map(it -> new Rivalry(own, it));
     RatioFamily family =
         RatioFamily.toBestOf(
             (int) (putsOfLargest().count() + log.stream().count()),
-            Stream.concat(rival.stream(), log.stream()).map(own::nearestRatioTo).toList());
+            Rivalry.ratios(Stream.concat(rival.stream(), log.stream()).toList()));
     rival
-        .map(other -> times(own, other, family) + " those of " + other.point().variant())
+        .map(it -> times(it, family) + " those of " + it.other().point().variant())
         .ifPresent(it -> ratios.add(it + ", the fastest other store that was measured"));
-    log.ifPresent(it -> ratios.add(times(own, it, family) + " the commits of its bare log"));
+    log.ifPresent(it -> ratios.add(times(it, family) + " the commits of its bare log"));
     String sentence =
         "With %s keys and %s, the store on %s makes %s puts/s: %s."
             .formatted(
@@ -221,10 +219,8 @@ public final class StoreRace {
     return ratios.isEmpty() ? Optional.empty() : Optional.of(sentence);
   }
 
-  private static String times(Tradeoff own, Tradeoff other, RatioFamily family) {
-    PairedRatio ratio = own.nearestRatioTo(other);
-    boolean clear = other.hasReliableRate() && family.differs(ratio);
-    return ratio.factor() + (clear ? " times" : " times (not significant)");
+  private static String times(Rivalry pair, RatioFamily family) {
+    return pair.ratio().factor() + (pair.isClearIn(family) ? " times" : " times (not significant)");
   }
 
   /** Returns a paragraph on how to read the table, and one on each store in it. */

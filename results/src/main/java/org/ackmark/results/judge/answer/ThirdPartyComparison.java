@@ -1,8 +1,11 @@
 package org.ackmark.results.judge.answer;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -19,7 +22,6 @@ import org.ackmark.results.model.Parameters;
 import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Run;
-import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.stats.RatioFamily;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
@@ -43,16 +45,18 @@ public final class ThirdPartyComparison {
 
   public static final String TITLE = "Ackmark's throughput relative to the fastest third-party log";
 
-  private final List<Pair> pairs;
+  private final List<Rivalry> pairs;
   private final RatioFamily family;
 
-  private ThirdPartyComparison(List<Pair> pairs) {
+  /** The third-party logs under the load of each that was the fastest. */
+  private final Map<Tradeoff, List<Tradeoff>> rivals;
+
+  private ThirdPartyComparison(List<Rivalry> pairs, Map<Tradeoff, List<Tradeoff>> rivals) {
     this.pairs = pairs;
+    this.rivals = rivals;
     // Any of the rivals might have been the fastest.
-    this.family =
-        new RatioFamily(
-            pairs.stream().map(Pair::ratio).toList(),
-            pairs.stream().mapToInt(it -> it.rivals.size()).sum());
+    int comparisons = pairs.stream().mapToInt(it -> rivals.get(it.other()).size()).sum();
+    this.family = new RatioFamily(Rivalry.ratios(pairs), comparisons);
   }
 
   /**
@@ -62,13 +66,6 @@ public final class ThirdPartyComparison {
    *     that were fastest under any load
    */
   public record Peak(double perSecond, int recordBytes, Set<String> logs) {}
-
-  /** An Ackmark variant and the fastest of the third-party logs. */
-  private record Pair(Tradeoff other, Tradeoff own, List<Tradeoff> rivals) {
-    PairedRatio ratio() {
-      return own.nearestRatioTo(other);
-    }
-  }
 
   /**
    * Finds the pairs in a run. Leaves out the logs that were not finalists, whose single block must
@@ -89,47 +86,47 @@ public final class ThirdPartyComparison {
     List<Tradeoff> finalists =
         new Finalists(run.profile().path("finalists").asInt(0), others)
             .of(rows, Tradeoff::point, observations);
-    List<Pair> pairs = new ArrayList<>();
-    Comparator<Tradeoff> pace = Comparator.comparing(Tradeoff::perSecond);
+    List<Rivalry> pairs = new ArrayList<>();
+    Map<Tradeoff, List<Tradeoff>> fields = new HashMap<>();
     for (List<Tradeoff> all : Groups.by(finalists, row -> row.point().writersLabel()).values()) {
       List<Tradeoff> rivals =
           all.stream().filter(row -> others.contains(row.point().variant())).toList();
-      rivals.stream()
-          .max(Comparator.comparing((Tradeoff row) -> row.point().guarantee()).thenComparing(pace))
-          .ifPresent(other ->
-              all.stream()
-                  .filter(own -> !rivals.contains(own) && own.hasReliableRate())
-                  .filter(own -> !own.loses().broken() && own.unchecked() == other.unchecked())
-                  .filter(own -> own.point().guarantee().compareTo(other.point().guarantee()) >= 0)
-                  .sorted(pace.reversed())
-                  .forEach(own -> pairs.add(new Pair(other, own, rivals))));
+      if (!rivals.isEmpty()) {
+        Tradeoff other = Collections.max(rivals, Rivalry.STRENGTH);
+        fields.put(other, rivals);
+        all.stream()
+            .filter(own -> !rivals.contains(own) && own.hasReliableRate() && !own.loses().broken())
+            .sorted(Comparator.comparing(Tradeoff::perSecond).reversed())
+            .map(own -> new Rivalry(own, other))
+            .filter(Rivalry::isFair)
+            .forEach(pairs::add);
+      }
     }
     pairs.sort(
         Comparator.comparing(
-                (Pair pair) -> pair.own.point().threadKind(), Comparator.reverseOrder())
-            .thenComparingInt(pair -> pair.own.point().writers()));
-    return new ThirdPartyComparison(pairs);
+                (Rivalry pair) -> pair.own().point().threadKind(), Comparator.reverseOrder())
+            .thenComparingInt(pair -> pair.own().point().writers()));
+    return new ThirdPartyComparison(pairs, fields);
   }
 
-  private boolean isClear(Pair pair) {
-    return pair.other.hasReliableRate() && family.differs(pair.ratio());
-  }
-
-  private String times(Pair pair) {
-    return isClear(pair) ? pair.ratio().factor() : "(" + pair.ratio().factor() + ")";
+  private String times(Rivalry pair) {
+    return pair.isClearIn(family) ? pair.ratio().factor() : "(" + pair.ratio().factor() + ")";
   }
 
   /** Returns the highest rate of a third-party log; empty if none was compared. */
   public Optional<Peak> peak() {
     return pairs.stream()
-        .max(Comparator.comparingDouble(pair -> pair.other.perSecond()))
-        .map(it -> new Peak(it.other.perSecond(), it.other.point().recordBytes(), logsAt(it)));
+        .max(Comparator.comparingDouble(pair -> pair.other().perSecond()))
+        .map(it -> new Peak(it.other().perSecond(), it.other().point().recordBytes(), logsAt(it)));
   }
 
-  private Set<String> logsAt(Pair best) {
-    List<Tradeoff> logs = new ArrayList<>(best.rivals);
-    pairs.forEach(pair -> logs.add(pair.other));
-    pairs.stream().filter(pair -> pair.other.equals(best.other)).map(Pair::own).forEach(logs::add);
+  private Set<String> logsAt(Rivalry best) {
+    List<Tradeoff> logs = new ArrayList<>(rivals.get(best.other()));
+    pairs.forEach(pair -> logs.add(pair.other()));
+    pairs.stream()
+        .filter(pair -> pair.other().equals(best.other()))
+        .map(Rivalry::own)
+        .forEach(logs::add);
     return logs.stream().map(row -> row.point().variant()).collect(Collectors.toUnmodifiableSet());
   }
 
@@ -138,15 +135,16 @@ public final class ThirdPartyComparison {
   }
 
   public Columns<?> columns() {
-    Columns<Pair> columns =
+    Columns<Rivalry> columns =
         Columns.of(pairs)
             .text(
                 "writers",
-                pair -> pair.own.point().writers() + " " + pair.own.point().threadKind().label())
-            .text("other", pair -> pair.other.point().variant())
-            .number("commits/s", pair -> Quantities.rate(pair.other.perSecond()))
-            .text("Ackmark", pair -> pair.own.point().variant())
-            .number("commits/s", pair -> Quantities.rate(pair.own.perSecond()))
+                pair ->
+                    pair.own().point().writers() + " " + pair.own().point().threadKind().label())
+            .text("other", pair -> pair.other().point().variant())
+            .number("commits/s", pair -> Quantities.rate(pair.other().perSecond()))
+            .text("Ackmark", pair -> pair.own().point().variant())
+            .number("commits/s", pair -> Quantities.rate(pair.own().perSecond()))
             .number("times", this::times);
     return pairs.stream().anyMatch(pair -> pair.ratio().low() != null)
         ? columns.number("95% CI", pair -> pair.ratio().range())
@@ -154,7 +152,7 @@ public final class ThirdPartyComparison {
   }
 
   private String work() {
-    Work work = Work.of(pairs.getFirst().own.summary());
+    Work work = Work.of(pairs.getFirst().own().summary());
     return Phrases.joined(" · ", work.records(), work.settings());
   }
 
@@ -165,11 +163,11 @@ public final class ThirdPartyComparison {
     }
     Document text = new Document().heading(TITLE + " · " + work());
     text.table(columns());
-    if (pairs.stream().anyMatch(pair -> !isClear(pair))) {
+    if (pairs.stream().anyMatch(pair -> !pair.isClearIn(family))) {
       text.paragraph(
           "In parentheses: not significant, because of noise or too few undisturbed measurements.");
     }
-    describe(pairs.stream().map(pair -> pair.other.observations().getFirst()).toList())
+    describe(pairs.stream().map(pair -> pair.other().observations().getFirst()).toList())
         .forEach((name, said) -> text.beside("  ", name + ": " + said));
     return text;
   }
