@@ -105,12 +105,13 @@ public enum Metric {
       "recoveryNs",
       "ns",
       Use.EXPORTED,
-      new Heading("", "recovery", "The time to open the log after a crash, with a cold cache.")),
+      new Heading("", "recovery", "The time to open the log after a crash, with a cold cache.")
+          .brief()),
   SNAPSHOT_NS(
       "snapshotNs",
       "ns",
       Use.EXPORTED,
-      new Heading("", "snapshot", "The time to write a snapshot.")),
+      new Heading("", "snapshot", "The time to write a snapshot.").brief()),
   REOPEN_NS("reopenNs", "ns", Use.EXPORTED),
 
   // An open load, whose times begin when a record was due
@@ -290,8 +291,18 @@ public enum Metric {
    *
    * @param above first line of the heading on a terminal, often empty
    * @param meaning its explanation in the legend
+   * @param isBrief whether every table whose rows have a value shows it, also without {@code
+   *     --verbose}
    */
-  public record Heading(String above, String head, String meaning) {}
+  public record Heading(String above, String head, String meaning, boolean isBrief) {
+    Heading(String above, String head, String meaning) {
+      this(above, head, meaning, false);
+    }
+
+    Heading brief() {
+      return new Heading(above, head, meaning, true);
+    }
+  }
 
   private final String label;
   private final String unit;

@@ -144,11 +144,15 @@ public record RunSections(
 
   /** Returns a section as a page shows it. */
   Document chapter(Topic topic) {
-    return topic == Topic.TABLES
-        ? new ResultTable(
+    if (topic != Topic.TABLES) {
+      return section(topic, true);
+    }
+    // The settings of an unfinished tuning share their names, so no table could tell them apart.
+    return isOffered() && !isTuning()
+        ? LoadText.tables(LoadAnswer.of(run, observations), evidence, true)
+        : new ResultTable(
                 tradeoffs.stream().filter(RunSections::showsCapacity).toList(), sweep(), false)
-            .figures()
-        : section(topic, true);
+            .figures();
   }
 
   /** Offered rates, faults and the reopening of a store have sections of their own on a page. */

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.ackmark.results.judge.crash.MeasuredLoad;
 import org.ackmark.results.judge.summary.HostBottleneck;
+import org.ackmark.results.judge.tradeoff.LoadRanking;
 import org.ackmark.results.judge.verdict.CountedSyncs;
 import org.ackmark.results.model.BackgroundPlace;
 import org.ackmark.results.model.Groups;
@@ -101,7 +102,7 @@ public record LoadTable(List<Observation> trials) {
   private Document figures() {
     Point point = trials.getFirst().point();
     Document text = workload();
-    text.table(
+    Columns<Observation> columns =
         Columns.of(trials)
             .marked(it -> it.status().sign())
             .number("offered/s", it -> Quantities.number(rate(it)))
@@ -115,7 +116,10 @@ public record LoadTable(List<Observation> trials) {
             .leastNeeded(
                 point.shards() > 1
                     ? new String[] {"service p99", "max", "p99.9"}
-                    : new String[] {"syncs/commit", "service p99", "max", "p99.9"}));
+                    : new String[] {"syncs/commit", "service p99", "max", "p99.9"});
+    text.table(
+        MetricColumn.addBrief(
+            columns, trials, it -> LoadRanking.Row.of(List.of(it)).getFirst().summary()));
     return text.add(hosts(""));
   }
 

@@ -18,21 +18,27 @@ public final class LoadText {
   /** With {@code verbose}, a curve is followed by all that is known of each rate. */
   public static Document document(
       LoadAnswer answer, LossEvidence evidence, Optional<String> machine, boolean verbose) {
-    LoadNames names = answer.names();
     List<Observation> all = answer.observations();
     Document text = new Document();
     answer.sentences().forEach(text::strong);
     CountedSyncs.violations(all).forEach((log, why) -> text.warning(log + " is BROKEN: " + why));
     machine.ifPresent(line -> text.space().paragraph(line));
+    return text.add(tables(answer, evidence, verbose)).apart(untried(all)).space();
+  }
+
+  /** Returns the tables without the answer. */
+  public static Document tables(LoadAnswer answer, LossEvidence evidence, boolean verbose) {
+    LoadNames names = answer.names();
+    Document text = new Document();
     if (names.hasLadder()) {
-      text.add(new CurveTable(names, all, evidence).document(verbose));
+      text.add(new CurveTable(names, answer.observations(), evidence).document(verbose));
     } else if (LoadRanking.appliesTo(names)) {
       text.add(OpenLoadTable.document(names, answer.trials()));
     } else {
       Groups.by(answer.trials(), it -> it.point().withoutRate())
           .forEach((log, trials) -> text.add(new LoadTable(trials).document(names.of(log))));
     }
-    return text.apart(untried(all)).space();
+    return text;
   }
 
   /** Returns why no rate was tried with some logs. */

@@ -3,6 +3,7 @@ package org.ackmark.results.show.table;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.summary.Summary;
 import org.ackmark.results.judge.summary.Throughput;
@@ -29,6 +30,23 @@ public record MetricColumn(Metric metric) {
         .map(MetricColumn::new)
         .filter(column -> ALWAYS.contains(column.metric) || rows.stream().anyMatch(column::known))
         .toList();
+  }
+
+  /** Returns those columns that no table of these rows leaves out. */
+  static List<MetricColumn> brief(List<Summary> rows) {
+    return of(rows).stream().filter(it -> it.metric.heading().isBrief()).toList();
+  }
+
+  /** Adds the {@link #brief} columns to a table of an open load. */
+  static <R> Columns<R> addBrief(Columns<R> table, List<R> rows, Function<R, Summary> summary) {
+    for (MetricColumn column : brief(rows.stream().map(summary).toList())) {
+      table.number(column.above(), column.head(), row -> column.cell(summary.apply(row)));
+    }
+    return table;
+  }
+
+  private String cell(Summary row) {
+    return known(row) ? metric.words(value(row)) : Quantities.NONE;
   }
 
   public String above() {

@@ -172,7 +172,7 @@ public final class OpenLoadTable {
         .distinct()
         .forEach(
             key -> columns.text(key, it -> names.settings(it.row.point()).getOrDefault(key, "-")));
-    return columns
+    columns
         .number("p50", it -> it.time(Metric.RESPONSE_P50_NS))
         .number("p99", it -> it.time(Metric.RESPONSE_P99_NS))
         .number("p99 of", "the blocks", Line::p99Range)
@@ -181,7 +181,8 @@ public final class OpenLoadTable {
         .number("max", Line::longest)
         .number(
             "syncs/", "commit", it -> Quantities.ratio(it.row.summary().cost().syncsPerCommit()))
-        .number("CPU/", "commit", it -> Quantities.time(it.row.summary().cost().cpuNsPerCommit()))
+        .number("CPU/", "commit", it -> Quantities.time(it.row.summary().cost().cpuNsPerCommit()));
+    return MetricColumn.addBrief(columns, lines, it -> it.row.summary())
         .without(compared ? List.of() : List.of("ratio (95% CI)"))
         .leastNeeded("CPU/commit", "syncs/commit", "p99.9", "max", "p99 of the blocks", "p50");
   }

@@ -49,7 +49,8 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes, RowLayou
                   ? STRUCK_OUT
                   : row.interval().plusMinus());
     }
-    addNamed(columns, "recovery", "snapshot");
+    MetricColumn.brief(rows.stream().map(Tradeoff::summary).toList())
+        .forEach(it -> add(columns, it));
     if (any(row -> row.ratio() != null || row.hasStopped())) {
       columns.number("ratio", TradeoffColumns::ratio);
     }

@@ -222,7 +222,12 @@ class ReportTest {
             .offered("group", Guarantee.POWER_LOSS, 30_000, 20_000)
             .written(RunStatus.COMPLETE, null);
     ParsedPage page = ParsedPage.of(run);
-    assertFalse(page.byId("tables").isPresent());
+    List<String> heads =
+        ParsedPage.within(page.byId("tables").orElseThrow(), "th")
+            .map(Element::getTextContent)
+            .toList();
+    assertTrue(heads.contains("offered/s"), heads::toString);
+    assertFalse(heads.contains("commits/s") || heads.contains("ratio"), heads::toString);
     for (String said :
         List.of(
             "1 variant at 2 offered rates",
