@@ -4,8 +4,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.measure.RateDrops;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.WarmUpStats;
@@ -14,9 +12,6 @@ import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.ObservationFactory;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.load.RateTrial;
-import org.ackmark.results.judge.summary.Bottleneck;
-import org.ackmark.results.judge.summary.DiskUse;
-import org.ackmark.results.judge.summary.HostBottleneck;
 import org.ackmark.results.model.Conditions;
 import org.ackmark.results.model.Limit;
 import org.ackmark.results.model.Metric;
@@ -26,7 +21,7 @@ import org.ackmark.results.model.Parameters;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Readings;
-import org.ackmark.wal.io.FileMethod;
+import org.ackmark.results.model.Slo;
 
 /**
  * What a load test at one target rate adds to its {@link Observation}. The limit on records in
@@ -54,15 +49,6 @@ record LoadMetrics(
 
   /** The last sync ends after the window, also at a rate that the device sustains. */
   private static final long WRITE_BACK_SLACK_NS = 250_000_000;
-
-  /** These settle what the slow commits waited for, whatever explains the median. */
-  private static final Set<Limit.Cause> OF_SLOW_COMMITS =
-      Set.of(
-          Limit.Cause.NONE,
-          Limit.Cause.PAUSED_MACHINE,
-          Limit.Cause.JVM_PAUSE,
-          Limit.Cause.COMPILER,
-          Limit.Cause.SENDER);
 
   static String fileName(LoadPlan plan, LogSpec subject, long ratePerSecond, int number) {
     return String.join(
@@ -132,7 +118,7 @@ record LoadMetrics(
         warmth
             .limit(builder.ok().cost(), harmlessCores)
             .filter(_ -> !overloaded)
-            .orElseGet(() -> warmth.withColdCache(limit(window, missed))));
+            .orElseGet(() -> warmth.withColdCache(limit(window))));
     slowWriteBack()
         .filter(_ -> !missed)
         .map(times ->
@@ -172,33 +158,9 @@ record LoadMetrics(
                 .formatted(Quantities.time(ns), Quantities.exactTime(windowNs)));
   }
 
-  private Limit limit(Observation window, boolean missed) {
-    LoadEvidence evidence = load.evidence();
-    WatchedDisk.Calls calls = evidence.calls();
-    double seconds = evidence.machine().elapsedNs() / 1e9;
-    boolean seenWhole = log.replication().isEmpty() && log.provider().isEmpty();
-    LogUse use =
-        new LogUse(
-            DiskUse.of(window),
-            calls.syncs() / seconds,
-            seenWhole ? result().readings().count(Metric.WRITTEN_BYTES) / seconds : 0,
-            calls.medianSyncNs(),
-            calls.maxNs(),
-            log.fileMethod().equals(Optional.of(FileMethod.MAPPED)),
-            seenWhole);
-    Limit found = Bottleneck.of(window);
-    if (missed) {
-      return evidence.ofMissedRate(use, found, load.counts().getOrDefault("blockedSends", 0L) > 0);
-    }
-    // Only the leader's commits are traced. What they wait for elsewhere, the rule has to say.
-    Limit slow = evidence.ofResponse(use, load.response(), plan.slo());
-    boolean elsewhere =
-        !seenWhole
-            && found.cause() != Limit.Cause.UNKNOWN
-            && (slow.cause() == Limit.Cause.UNKNOWN
-                || HostBottleneck.of(window).map(Limit::host).isPresent()
-                || found.cause() == Limit.Cause.NETWORK);
-    return elsewhere && !OF_SLOW_COMMITS.contains(slow.cause()) ? found : slow;
+  private Limit limit(Observation window) {
+    long writtenBytes = result().readings().count(Metric.WRITTEN_BYTES);
+    return load.evidence().limit(window, log, writtenBytes, plan.slo().orElse(Slo.NONE));
   }
 
   /** Returns the point of a log at a rate; 0 if no rate was tried. */

@@ -2,16 +2,18 @@ package org.ackmark.bench.run;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.LostCpu;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.WriteCaps;
-import org.ackmark.bench.machine.limit.LogUse;
-import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.judge.summary.Bottleneck;
-import org.ackmark.results.judge.summary.DiskUse;
+import org.ackmark.results.judge.limit.Bottleneck;
+import org.ackmark.results.judge.limit.DeviceUse;
+import org.ackmark.results.judge.limit.DiskUse;
+import org.ackmark.results.judge.limit.LogUse;
+import org.ackmark.results.judge.limit.MachineUse;
 import org.ackmark.results.model.Cost;
 import org.ackmark.results.model.Limit;
 import org.ackmark.results.model.Metric;
@@ -20,9 +22,8 @@ import org.ackmark.wal.io.FileMethod;
 import org.ackmark.wal.io.PosixDisk;
 
 /**
- * Applies the {@link Bottleneck} rule to a closed loop, and looks in the benchmark's counters for
- * what interfered with it. It does not watch for process pauses, because doing so would slow down
- * the fastest logs. Immutable.
+ * Takes the evidence for the {@link Bottleneck} rule from the counters of a closed loop. It does
+ * not watch for process pauses, because doing so would slow down the fastest logs. Immutable.
  *
  * @param cpuQuota the cgroup's CPU quota, as a number of CPUs; null if there is no quota
  */
@@ -41,15 +42,14 @@ record ClosedLoopBottleneck(int cpus, Double cpuQuota, WriteCaps caps, boolean c
     Cost cost = window.cost();
     MachineUse machine =
         new MachineUse(
-                window.durationNs(),
-                Map.of(),
-                Math.round(Metric.THROTTLED_CORES.of(window).orElse(0) * window.durationNs()),
-                window.conditions().lostCpuPercent(),
-                null,
-                cpus,
-                cpuQuota,
-                null)
-            .withCost(cost, caps, copiesOnWrite);
+            window.durationNs(),
+            Map.of(),
+            Math.round(Metric.THROTTLED_CORES.of(window).orElse(0) * window.durationNs()),
+            window.conditions().lostCpuPercent(),
+            cost.cpuNsPerCommit() == null ? null : perSecond(cost, cost.cpuNsPerCommit()) / 1e9,
+            cpus,
+            cpuQuota,
+            device(cost));
     LogUse use =
         new LogUse(
             DiskUse.of(window),
@@ -59,7 +59,25 @@ record ClosedLoopBottleneck(int cpus, Double cpuQuota, WriteCaps caps, boolean c
             null,
             log.fileMethod().equals(Optional.of(FileMethod.MAPPED)),
             log.replication().isEmpty());
-    return machine.limitOfRate(use, Bottleneck.of(window));
+    return new Bottleneck(machine, use).ofClosedLoop(window);
+  }
+
+  /** Each sync and each flush is at least one write of the device. */
+  private DeviceUse device(Cost cost) {
+    if (cost.deviceBytesPerCommit() == null) {
+      return null;
+    }
+    double syncs = perSecond(cost, cost.syncsPerCommit());
+    Double flushes =
+        cost.deviceFlushesPerSync() == null ? null : syncs * cost.deviceFlushesPerSync();
+    return new DeviceUse(
+        syncs + Objects.requireNonNullElse(flushes, 0.0),
+        perSecond(cost, cost.deviceBytesPerCommit()),
+        flushes,
+        /* steady= */ false,
+        caps.writesPerSecond(),
+        caps.bytesPerSecond(),
+        copiesOnWrite);
   }
 
   private static double perSecond(Cost cost, Double perCommit) {

@@ -3,15 +3,15 @@ package org.ackmark.bench.systems;
 import java.io.IOException;
 import java.util.List;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.machine.limit.LogUse;
-import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.machine.limit.MachineWatch;
 import org.ackmark.bench.machine.probe.Probe;
 import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.Setting;
-import org.ackmark.results.judge.summary.Bottleneck;
-import org.ackmark.results.judge.summary.DiskUse;
+import org.ackmark.results.judge.limit.Bottleneck;
+import org.ackmark.results.judge.limit.DiskUse;
+import org.ackmark.results.judge.limit.LogUse;
+import org.ackmark.results.judge.limit.MachineUse;
 import org.ackmark.results.model.Limit;
 import org.ackmark.results.model.ProbePoint;
 
@@ -66,7 +66,7 @@ final class BottleneckTrial implements Probe.Progress {
             point.latency().maxNs(),
             plan.settings().getFirst().method() == ProbeMethod.MMAP_MSYNC,
             true);
-    return use.limitOfRate(log, Bottleneck.ofDisk(disk));
+    return new Bottleneck(use, log).ofDisk();
   }
 
   @Override

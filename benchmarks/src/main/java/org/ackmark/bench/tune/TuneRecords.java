@@ -12,7 +12,7 @@ import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.crash.CrashRow;
 import org.ackmark.results.judge.crash.LossBound;
-import org.ackmark.results.judge.summary.Sharing;
+import org.ackmark.results.judge.limit.Sharing;
 import org.ackmark.results.judge.tune.Alternative;
 import org.ackmark.results.judge.tune.TuneResult;
 import org.ackmark.results.judge.tune.TuneResultBuilder;

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.ackmark.bench.machine.limit.LogUse;
 import org.ackmark.bench.machine.limit.Samples;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.WarmUp;
@@ -27,7 +26,6 @@ import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.load.RateTrial;
-import org.ackmark.results.judge.summary.DiskUse;
 import org.ackmark.results.judge.tradeoff.LossEvidence;
 import org.ackmark.results.model.Breakdown;
 import org.ackmark.results.model.Latency;
@@ -248,22 +246,6 @@ class LoadTextTest {
             trial(20_000, 100_000, RESPONSE, List.of()));
     assertTrue(text.startsWith("group meets the response time objective"), text);
     assertTrue(text.indexOf(" 20,000 ") < text.indexOf(" 40,000 "), text);
-  }
-
-  @Test
-  void shouldNotAdviseAgainstADelayThatMeetsTheObjective() {
-    Latency response = new Latency(2_000_000L, 3_000_000L, 4_000_000L, 5_000_000L, null);
-    LoadEvidence queued =
-        new LoadEvidence(
-            Samples.stalled(5_000_000_000L, 0, 0, 0, 0.5),
-            new WatchedDisk.Calls(500, 2_000L, 3_000),
-            Map.of(Slo.Statistic.P99, Samples.slow(3_000_000, Map.of("QUEUE", 100L))));
-    LogUse log =
-        new LogUse(new DiskUse(0.1, 1e6, 10, 2_000, 0, 1), 100, 1000, 2_000L, 3_000L, false, true);
-    assertNull(queued.ofResponse(log, response, Optional.of(SloParser.parse("p99<10ms"))).advice());
-    assertEquals(
-        "Lower the request rate or the group commit delay.",
-        queued.ofResponse(log, response, Optional.of(SloParser.parse("p99<1ms"))).advice());
   }
 
   @Test

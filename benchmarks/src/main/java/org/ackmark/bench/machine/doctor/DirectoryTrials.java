@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.machine.probe.DirectTrial;
+import org.ackmark.results.judge.limit.MachineUse;
 
 /**
  * The results of the short I/O tests that {@code ackmark doctor} runs in the benchmark directory. A

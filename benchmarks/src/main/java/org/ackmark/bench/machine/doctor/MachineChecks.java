@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.IdleWatch;
-import org.ackmark.bench.machine.limit.MachineUse;
+import org.ackmark.results.judge.limit.MachineUse;
 import org.ackmark.results.model.Quantities;
 
 /**

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.MeasuredDirectory;
-import org.ackmark.bench.machine.limit.MachineUse;
 import org.ackmark.bench.machine.limit.MachineWatch;
 import org.ackmark.bench.machine.probe.Floor;
+import org.ackmark.results.judge.limit.MachineUse;
 import org.ackmark.wal.thread.Joining;
 
 /**

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ackmark.results.judge.limit.SlowCommits;
+import org.ackmark.results.judge.limit.Wait;
 import org.ackmark.results.stats.Bisection;
 
 /**

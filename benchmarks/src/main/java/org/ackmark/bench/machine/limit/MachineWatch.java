@@ -15,6 +15,11 @@ import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.machine.WriteCaps;
+import org.ackmark.results.judge.limit.DeviceUse;
+import org.ackmark.results.judge.limit.MachineUse;
+import org.ackmark.results.judge.limit.Pauses;
+import org.ackmark.results.judge.limit.SlowCommits;
+import org.ackmark.results.judge.limit.Wait;
 import org.ackmark.results.model.Quartiles;
 import org.ackmark.wal.io.PosixDisk;
 
@@ -148,6 +153,7 @@ public final class MachineWatch implements AutoCloseable {
     long ns = Math.max(1, last.atNs - first.atNs);
     DeviceUse device = null;
     if (used.deviceBytes().isPresent()) {
+      WriteCaps caps = WriteCaps.of(directory, KernelFiles.live());
       boolean flushesKnown = first.flushes.isPresent() && last.flushes.isPresent();
       device =
           new DeviceUse(
@@ -157,7 +163,8 @@ public final class MachineWatch implements AutoCloseable {
                   ? (last.flushes.getAsLong() - first.flushes.getAsLong()) * 1e9 / ns
                   : null,
               isSteady(writesPerSecond),
-              WriteCaps.of(directory, KernelFiles.live()),
+              caps.writesPerSecond(),
+              caps.bytesPerSecond(),
               PosixDisk.copiesOnWrite(directory.fileSystem()));
     }
     return new MachineUse(

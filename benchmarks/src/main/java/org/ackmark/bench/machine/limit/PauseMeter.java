@@ -3,6 +3,8 @@ package org.ackmark.bench.machine.limit;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.results.judge.limit.Pauses;
+import org.ackmark.results.judge.limit.Wait;
 
 /**
  * Detects process pauses by sleeping repeatedly and measuring how late each wake-up is (G. Tene,

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.ackmark.results.judge.limit.SlowCommits;
+import org.ackmark.results.judge.limit.Wait;
 import org.junit.jupiter.api.Test;
 
 class AttributionTest {

@@ -1,15 +1,19 @@
 package org.ackmark.bench.machine.limit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.ackmark.bench.machine.MeasuredDirectory;
+import org.ackmark.results.judge.limit.Wait;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,5 +60,12 @@ class MachineWatchTest {
     return ManagementFactory.getGarbageCollectorMXBeans().stream()
         .mapToLong(GarbageCollectorMXBean::getCollectionTime)
         .sum();
+  }
+
+  @Test
+  void shouldCallOnlyAnEvenRateSteady() {
+    assertTrue(MachineWatch.isSteady(List.of(1000.0, 1002.0, 998.0, 1000.0, 1200.0)));
+    assertFalse(MachineWatch.isSteady(List.of(1000.0, 1300.0, 700.0, 850.0, 1200.0)));
+    assertFalse(MachineWatch.isSteady(List.of(1000.0, 1000.0)));
   }
 }

@@ -2,6 +2,10 @@ package org.ackmark.bench.machine.limit;
 
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.ackmark.results.judge.limit.MachineUse;
+import org.ackmark.results.judge.limit.Pauses;
+import org.ackmark.results.judge.limit.SlowCommits;
+import org.ackmark.results.judge.limit.Wait;
 
 /** Builds the results of a watch for the tests of other packages. */
 public final class Samples {

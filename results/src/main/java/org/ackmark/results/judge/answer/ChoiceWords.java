@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.ackmark.results.judge.crash.Coverage;
 import org.ackmark.results.judge.crash.CoverageText;
 import org.ackmark.results.judge.crash.MeasuredLoad;
-import org.ackmark.results.judge.summary.HostBottleneck;
+import org.ackmark.results.judge.limit.HostBottleneck;
 import org.ackmark.results.judge.summary.Summary;
 import org.ackmark.results.judge.tradeoff.RatioCause;
 import org.ackmark.results.judge.tradeoff.RowLoss;

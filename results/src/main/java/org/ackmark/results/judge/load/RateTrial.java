@@ -3,7 +3,7 @@ package org.ackmark.results.judge.load;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.results.judge.summary.Sharing;
+import org.ackmark.results.judge.limit.Sharing;
 import org.ackmark.results.model.HostUse;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Limit;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.ackmark.results.judge.summary.Sharing;
+import org.ackmark.results.judge.limit.Sharing;
 import org.ackmark.results.judge.summary.Summary;
 import org.ackmark.results.judge.summary.Throughput;
 import org.ackmark.results.model.Cost;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.ackmark.results.judge.answer.LoadCurve;
 import org.ackmark.results.judge.crash.LossLabels;
-import org.ackmark.results.judge.summary.Sharing;
+import org.ackmark.results.judge.limit.Sharing;
 import org.ackmark.results.judge.tradeoff.LoadNames;
 import org.ackmark.results.judge.tradeoff.LoadRanking.Row;
 import org.ackmark.results.judge.tradeoff.LossEvidence;

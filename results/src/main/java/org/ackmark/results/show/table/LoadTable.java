@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import org.ackmark.results.judge.crash.MeasuredLoad;
-import org.ackmark.results.judge.summary.HostBottleneck;
+import org.ackmark.results.judge.limit.HostBottleneck;
 import org.ackmark.results.judge.tradeoff.LoadRanking;
 import org.ackmark.results.judge.verdict.CountedSyncs;
 import org.ackmark.results.model.BackgroundPlace;

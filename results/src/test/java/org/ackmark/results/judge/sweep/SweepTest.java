@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import org.ackmark.results.judge.summary.Bottleneck;
+import org.ackmark.results.judge.limit.Bottleneck;
 import org.ackmark.results.judge.summary.Work;
 import org.ackmark.results.judge.tradeoff.LossEvidence;
 import org.ackmark.results.judge.tradeoff.PooledTails;

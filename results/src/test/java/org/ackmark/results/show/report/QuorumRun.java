@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.ackmark.results.judge.summary.HostBottleneck;
+import org.ackmark.results.judge.limit.HostBottleneck;
 import org.ackmark.results.model.Fault;
 import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.Latency;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.function.Function;
-import org.ackmark.results.judge.summary.Window;
+import org.ackmark.results.judge.limit.Window;
 import org.ackmark.results.judge.tradeoff.StoreRun;
 import org.ackmark.results.model.HostUse;
 import org.ackmark.results.model.Limit;

@@ -1,6 +1,4 @@
-package org.ackmark.bench.machine.limit;
-
-import org.ackmark.results.judge.summary.DiskUse;
+package org.ackmark.results.judge.limit;
 
 /**
  * The I/O load that a write-ahead log put on its disk during a measurement. Immutable.

@@ -1,6 +1,6 @@
-package org.ackmark.results.judge.summary;
+package org.ackmark.results.judge.limit;
 
-import static org.ackmark.results.judge.summary.HostBottleneck.known;
+import static org.ackmark.results.judge.limit.HostBottleneck.known;
 
 import org.ackmark.results.model.Cost;
 import org.ackmark.results.model.Guarantee;

@@ -1,11 +1,11 @@
-package org.ackmark.results.judge.summary;
+package org.ackmark.results.judge.limit;
 
-import static org.ackmark.results.judge.summary.HostBottleneck.known;
+import static org.ackmark.results.judge.limit.HostBottleneck.known;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ackmark.results.judge.summary.NetworkUse.Link;
+import org.ackmark.results.judge.limit.NetworkUse.Link;
 import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.HostUse;
 import org.ackmark.results.model.Metric;
@@ -16,7 +16,7 @@ import org.ackmark.results.model.Status;
 
 /**
  * What a measurement used of the resources that its commits wait for. It is the input of the {@link
- * Bottleneck} rule. Immutable.
+ * ResourceRule} rule. Immutable.
  *
  * @param cpus the measuring machine, and the follower that sets the pace if there is one
  * @param disk the disk of the replica that sets the pace

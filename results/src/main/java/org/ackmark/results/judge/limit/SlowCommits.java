@@ -1,4 +1,4 @@
-package org.ackmark.bench.machine.limit;
+package org.ackmark.results.judge.limit;
 
 import static java.util.stream.Collectors.joining;
 
@@ -11,9 +11,9 @@ import org.ackmark.results.model.Quantities;
 /**
  * The slowest commits of a load test, counted by cause of delay. Immutable.
  *
- * <p>During the test, each slow commit is recorded as a time interval ({@link Span}). The
- * interval's {@code note} field holds the number of records queued ahead of the commit, or {@link
- * #SENT_LATE} if the load generator sent the commit late.
+ * <p>During the test, each slow commit is recorded as a time interval. The interval's {@code note}
+ * field holds the number of records queued ahead of the commit, or {@link #SENT_LATE} if the load
+ * generator sent the commit late.
  *
  * @param fromNs the response time at or above which a commit counts as slow
  */

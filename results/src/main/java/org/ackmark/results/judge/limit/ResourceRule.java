@@ -1,4 +1,4 @@
-package org.ackmark.results.judge.summary;
+package org.ackmark.results.judge.limit;
 
 import java.util.Comparator;
 import java.util.List;
@@ -7,13 +7,13 @@ import org.ackmark.results.model.Limit;
 import org.ackmark.results.model.Observation;
 
 /**
- * The rule that says which resource limits a log, for every command. Pure.
+ * The part of the {@link Bottleneck} rule that says which of its own resources limits a log. Pure.
  *
  * <p>A resource that is used up is the limit, because it stretches every other time. These are
  * examined in turn: a CPU quota, a link, one core, and all CPUs. If none is used up, the time of a
  * commit is divided among the round trip, the disk and the CPU, and the largest part is the limit.
  */
-public final class Bottleneck {
+final class ResourceRule {
 
   /** From here on, making everything else infinitely fast would gain at most a third. */
   private static final double USED_UP = 0.75;
@@ -38,27 +38,27 @@ public final class Bottleneck {
    */
   private record Share(double value, Limit limit) {}
 
-  private Bottleneck() {}
+  private ResourceRule() {}
 
   /** Returns whether a CPU quota that withholds this mean number of cores is the limit. */
-  public static boolean isQuotaUsedUp(double throttledCores) {
+  static boolean isQuotaUsedUp(double throttledCores) {
     return throttledCores >= MIN_THROTTLED;
   }
 
   /** Returns the limit of a log that is known to wait for this disk. */
-  public static Limit ofDisk(DiskUse disk) {
+  static Limit ofDisk(DiskUse disk) {
     return causes(disk, 1, null).getFirst().limit();
   }
 
   /** Returns the limit of a measurement with commits. */
-  public static Limit of(Observation window) {
+  static Limit of(Observation window) {
     return of(ResourceUse.of(window));
   }
 
   static Limit of(ResourceUse use) {
     return use.cpus().stream()
         .filter(it -> isQuotaUsedUp(it.throttled()))
-        .map(BottleneckText::quota)
+        .map(ResourceText::quota)
         .findFirst()
         .or(() -> capacities(use).filter(it -> it.value() >= USED_UP).map(Share::limit).findFirst())
         .orElseGet(() -> largestPart(use));
@@ -67,17 +67,16 @@ public final class Bottleneck {
   /** A thread that nearly always runs gains nothing from more CPUs, so it comes before them. */
   private static Stream<Share> capacities(ResourceUse use) {
     return Stream.of(
-            use.network().links().stream()
-                .map(it -> new Share(it.share(), BottleneckText.link(it))),
+            use.network().links().stream().map(it -> new Share(it.share(), ResourceText.link(it))),
             use.cpus().stream()
-                .map(it -> new Share(it.busiestThread(), BottleneckText.thread(use, it))),
-            use.cpus().stream().map(it -> new Share(it.busyShare(), BottleneckText.cpus(use, it))))
+                .map(it -> new Share(it.busiestThread(), ResourceText.thread(use, it))),
+            use.cpus().stream().map(it -> new Share(it.busyShare(), ResourceText.cpus(use, it))))
         .flatMap(some -> some);
   }
 
   private static Limit largestPart(ResourceUse use) {
     double onNetwork = Math.min(1, use.network().roundTripNs() / use.commitNs());
-    Share trip = new Share(onNetwork, BottleneckText.roundTrip(use));
+    Share trip = new Share(onNetwork, ResourceText.roundTrip(use));
     // While a group crosses the network, the disk may be busy with another, at no cost.
     double waited = Math.min(use.diskShare(), 1 - onNetwork);
     List<Share> ofDisk = causes(use.disk(), waited, use.slowDiskHost());
@@ -88,7 +87,7 @@ public final class Bottleneck {
         Stream.of(disk, trip, cpu).sorted(Comparator.comparingDouble(it -> -it.value())).toList();
     Share first = parts.getFirst();
     if (first.value() < MIN_PART) {
-      return BottleneckText.UNKNOWN;
+      return ResourceText.UNKNOWN;
     }
     if (areAboutEqual(parts)) {
       return first.limit().and(parts.get(1).limit());
@@ -104,14 +103,13 @@ public final class Bottleneck {
   private static Share cpuPart(ResourceUse use, double share) {
     CpuUse here = use.cpus().getFirst();
     return new Share(
-        share,
-        here.lacksACore() ? BottleneckText.cpus(use, here) : BottleneckText.work(use, share));
+        share, here.lacksACore() ? ResourceText.cpus(use, here) : ResourceText.work(use, share));
   }
 
   /** Divides the time for which commits wait for a disk among its causes, the larger first. */
   private static List<Share> causes(DiskUse disk, double waited, String host) {
     if (disk.isShared()) {
-      return List.of(new Share(waited, BottleneckText.sharedDisk(disk, host)));
+      return List.of(new Share(waited, ResourceText.sharedDisk(disk, host)));
     }
     // A disk that is unlike the probed one may have large syncs because they are slow, or the
     // reverse. Both are named then, and if the syncs were not counted.
@@ -120,8 +118,8 @@ public final class Bottleneck {
     double part = open ? 0.5 : disk.bandwidthPart();
     List<Share> both =
         List.of(
-            new Share(waited * (1 - part), BottleneckText.syncTime(disk, host)),
-            new Share(waited * part, BottleneckText.bandwidth(disk, host)));
+            new Share(waited * (1 - part), ResourceText.syncTime(disk, host)),
+            new Share(waited * part, ResourceText.bandwidth(disk, host)));
     return part > 0.5 ? both.reversed() : both;
   }
 

@@ -1,6 +1,4 @@
-package org.ackmark.bench.machine.limit;
-
-import org.ackmark.bench.machine.WriteCaps;
+package org.ackmark.results.judge.limit;
 
 /**
  * A block device's write and flush rates during a measurement, as counted by the kernel for all
@@ -12,14 +10,16 @@ import org.ackmark.bench.machine.WriteCaps;
  *     disks; null if the device has no flush counter
  * @param steady whether the device completed nearly the same number of writes in every half-second
  *     interval
- * @param caps the limits that cgroups set for this process
+ * @param maxWritesPerSecond the limit that cgroups set for this process, like the next field; null
+ *     if there is none
  * @param copiesOnWrite whether the file system is copy-on-write, and therefore writes metadata
  *     trees with each sync
  */
-record DeviceUse(
+public record DeviceUse(
     Double writesPerSecond,
     double bytesPerSecond,
     Double flushesPerSecond,
     boolean steady,
-    WriteCaps caps,
+    Long maxWritesPerSecond,
+    Long maxBytesPerSecond,
     boolean copiesOnWrite) {}

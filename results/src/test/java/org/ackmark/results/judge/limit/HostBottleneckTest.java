@@ -1,4 +1,4 @@
-package org.ackmark.results.judge.summary;
+package org.ackmark.results.judge.limit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -132,7 +132,7 @@ class HostBottleneckTest {
     byzantium.replyNs = 40 * MS;
     byzantium.capacity = 2.2e6;
     assertNames(Limit.Cause.LINK_BANDWIDTH, "byzantium", 3, 41 * MS);
-    assertFalse(Bottleneck.of(at(3, 41 * MS)).advice().contains("in flight"));
+    assertFalse(ResourceRule.of(at(3, 41 * MS)).advice().contains("in flight"));
 
     byzantium.capacity = GIGABIT;
     byzantium.roundTripNs = 38 * MS;
@@ -157,7 +157,7 @@ class HostBottleneckTest {
     leaderCapacity = 4.4e6;
     assertNames(Limit.Cause.LINK_BANDWIDTH, "athens", 3, 41 * MS);
     leaderCapacity = 8.8e6;
-    assertNotEquals(Limit.Cause.LINK_BANDWIDTH, Bottleneck.of(at(3, 41 * MS)).cause());
+    assertNotEquals(Limit.Cause.LINK_BANDWIDTH, ResourceRule.of(at(3, 41 * MS)).cause());
   }
 
   @Test

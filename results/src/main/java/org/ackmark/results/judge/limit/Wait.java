@@ -1,9 +1,9 @@
-package org.ackmark.bench.machine.limit;
+package org.ackmark.results.judge.limit;
 
 import java.util.List;
 
 /** The possible causes of a slow commit. */
-enum Wait {
+public enum Wait {
   /** A garbage collection pause reported by the JVM. */
   JVM_PAUSE("slowByJvmPause", "JVM pause"),
   /** The process was suspended by the host, a CPU quota or a signal. */
@@ -17,7 +17,7 @@ enum Wait {
   QUEUE("slowByQueue", "queue"),
   UNKNOWN("slowByUnknown", "unknown");
 
-  /** The waits in which no thread makes progress. {@link PauseMeter} distinguishes them. */
+  /** The waits in which no thread makes progress. */
   public static final List<Wait> PAUSES = List.of(JVM_PAUSE, PAUSED_MACHINE, PROCESSOR);
 
   private final String metric;

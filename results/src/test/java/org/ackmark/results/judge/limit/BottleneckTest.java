@@ -1,20 +1,18 @@
-package org.ackmark.bench.machine.limit;
+package org.ackmark.results.judge.limit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
 import java.util.Map;
-import org.ackmark.bench.machine.WriteCaps;
-import org.ackmark.results.judge.summary.Bottleneck;
-import org.ackmark.results.judge.summary.DiskUse;
 import org.ackmark.results.model.Limit;
 import org.ackmark.results.model.Limit.Cause;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Slo;
 import org.junit.jupiter.api.Test;
 
 /** Each test changes one thing about an undisturbed log that makes 4,000 syncs a second. */
-class BottleneckAnalysisTest {
+class BottleneckTest {
   private static final long MS = 1_000_000;
   private static final long MIB = 1 << 20;
   private static final Pauses OFTEN = new Pauses(10, 150 * MS, 15 * MS);
@@ -25,7 +23,8 @@ class BottleneckAnalysisTest {
   private double deviceBytes = 25 * MIB;
   private double flushes = 4000;
   private boolean steady;
-  private WriteCaps caps = new WriteCaps(null, null);
+  private Long maxWrites;
+  private Long maxBytes;
   private boolean copiesOnWrite;
   private double syncs = 4000;
   private double logBytes = 5 * MIB;
@@ -36,11 +35,16 @@ class BottleneckAnalysisTest {
   private boolean mapped;
   private boolean seenWhole = true;
 
-  private BottleneckAnalysis limits() {
-    DeviceUse device = new DeviceUse(2 * syncs, deviceBytes, flushes, steady, caps, copiesOnWrite);
-    return new BottleneckAnalysis(
+  private Bottleneck limits() {
+    DeviceUse device =
+        new DeviceUse(2 * syncs, deviceBytes, flushes, steady, maxWrites, maxBytes, copiesOnWrite);
+    return new Bottleneck(
         new MachineUse(1000 * MS, pauses, throttledNs, 0.0, usedCpus, 2, null, device),
         new LogUse(disk(), syncs, logBytes, medianSyncNs, 20 * MS, mapped, seenWhole));
+  }
+
+  private TailRule tail() {
+    return new TailRule(limits().machine(), limits().log());
   }
 
   private DiskUse disk() {
@@ -48,7 +52,7 @@ class BottleneckAnalysisTest {
   }
 
   private Limit rateLimit() {
-    return limits().ofRate(Bottleneck.ofDisk(disk()));
+    return limits().ofDisk();
   }
 
   private Cause ofRate() {
@@ -56,7 +60,7 @@ class BottleneckAnalysisTest {
   }
 
   private Cause ofWait(Wait wait) {
-    return limits().ofSlowCommits(new SlowCommits(10 * MS, Map.of(wait, 100L))).cause();
+    return tail().ofSlowCommits(new SlowCommits(10 * MS, Map.of(wait, 100L))).cause();
   }
 
   private void syncsPerSecond(double perSecond) {
@@ -101,9 +105,9 @@ class BottleneckAnalysisTest {
   @Test
   void shouldTakeANarrowMajorityOnlyFromAMachineThatStalls() {
     SlowCommits slow = new SlowCommits(14 * MS, Map.of(Wait.DEVICE, 40L, Wait.PAUSED_MACHINE, 60L));
-    assertEquals(Cause.UNKNOWN, limits().ofSlowCommits(slow).cause());
+    assertEquals(Cause.UNKNOWN, tail().ofSlowCommits(slow).cause());
     pauses = Map.of(Wait.PAUSED_MACHINE, OFTEN);
-    assertEquals(Cause.PAUSED_MACHINE, limits().ofSlowCommits(slow).cause());
+    assertEquals(Cause.PAUSED_MACHINE, tail().ofSlowCommits(slow).cause());
   }
 
   @Test
@@ -115,11 +119,14 @@ class BottleneckAnalysisTest {
 
   @Test
   void shouldNameADeclaredCapOnlyIfItIsReached() {
-    caps = new WriteCaps(50_000L, 500 * MIB);
+    maxWrites = 50_000L;
+    maxBytes = 500 * MIB;
     assertEquals(Cause.SYNC_TIME, ofRate());
-    caps = new WriteCaps(8_000L, 500 * MIB);
+    maxWrites = 8_000L;
+    maxBytes = 500 * MIB;
     assertEquals(Cause.OPERATION_CAP, ofRate());
-    caps = new WriteCaps(50_000L, 25 * MIB);
+    maxWrites = 50_000L;
+    maxBytes = 25 * MIB;
     assertEquals(Cause.BANDWIDTH, ofRate());
   }
 
@@ -173,9 +180,33 @@ class BottleneckAnalysisTest {
   }
 
   @Test
+  void shouldNotBlameTheSenderOfALoadThatTheLogBlocked() {
+    Window window = new Window();
+    window.thread = 0.9;
+    assertEquals(Cause.SENDER, ofLoad(window.builder().missed("slow"), Wait.QUEUE));
+    assertEquals(
+        Cause.ONE_CORE,
+        ofLoad(window.builder().metric("blockedSends", 1.0).missed("slow"), Wait.QUEUE));
+  }
+
+  @Test
+  void shouldAskTheResourcesOnlyWhereTheSlowCommitsWaitedUnseen() {
+    Observation sustained = new Window().builder().ok();
+    assertEquals(Cause.QUEUE, ofLoad(sustained, Wait.QUEUE));
+    seenWhole = false;
+    assertEquals(Cause.SYNC_TIME, ofLoad(sustained, Wait.QUEUE));
+    assertEquals(Cause.SENDER, ofLoad(sustained, Wait.SENDER));
+  }
+
+  private Cause ofLoad(Observation window, Wait wait) {
+    SlowCommits slow = new SlowCommits(10 * MS, Map.of(wait, 100L));
+    return limits().ofLoad(window, Map.of(Slo.Statistic.P99, slow), Slo.NONE).cause();
+  }
+
+  @Test
   void shouldSayUnknownInsteadOfGuessing() {
     Map<Wait, Long> mixed = Map.of(Wait.DEVICE, 40L, Wait.QUEUE, 30L, Wait.JVM_PAUSE, 30L);
-    assertEquals(Cause.UNKNOWN, limits().ofSlowCommits(new SlowCommits(MS, mixed)).cause());
+    assertEquals(Cause.UNKNOWN, tail().ofSlowCommits(new SlowCommits(MS, mixed)).cause());
 
     assertEquals(Cause.QUEUE, ofWait(Wait.QUEUE));
     seenWhole = false;
@@ -183,17 +214,10 @@ class BottleneckAnalysisTest {
   }
 
   @Test
-  void shouldCallOnlyAnEvenRateSteady() {
-    assertTrue(MachineWatch.isSteady(List.of(1000.0, 1002.0, 998.0, 1000.0, 1200.0)));
-    assertFalse(MachineWatch.isSteady(List.of(1000.0, 1300.0, 700.0, 850.0, 1200.0)));
-    assertFalse(MachineWatch.isSteady(List.of(1000.0, 1000.0)));
-  }
-
-  @Test
   void shouldNotBlameTheQueueWhileTheLimitIsUnknown() {
     SlowCommits slow = new SlowCommits(MS, Map.of(Wait.QUEUE, 90L, Wait.UNKNOWN, 10L));
-    assertTrue(limits().ofSlowCommits(slow).evidence().contains("or more: queue 90, unknown 10."));
+    assertTrue(tail().ofSlowCommits(slow).evidence().contains("or more: queue 90, unknown 10."));
     seenWhole = false;
-    assertTrue(limits().ofSlowCommits(slow).evidence().contains("or more: unknown 100."));
+    assertTrue(tail().ofSlowCommits(slow).evidence().contains("or more: unknown 100."));
   }
 }

@@ -1,6 +1,6 @@
-package org.ackmark.results.judge.summary;
+package org.ackmark.results.judge.limit;
 
-import static org.ackmark.results.judge.summary.Window.MS;
+import static org.ackmark.results.judge.limit.Window.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,7 +15,7 @@ import org.ackmark.results.model.Replication;
 import org.junit.jupiter.api.Test;
 
 /** Each test changes a measurement until another resource limits it. */
-class BottleneckTest {
+class ResourceRuleTest {
   private final Window window = new Window();
 
   private void assertNames(Cause... causes) {
@@ -258,7 +258,7 @@ class BottleneckTest {
     window.more.put(Metric.OFFERED_PER_SECOND, 8_000.0);
     window.more.put(Metric.ACHIEVED_PER_SECOND, 7_780.0);
     assertNames(Cause.UNKNOWN); // only the miss shows that its commits stood in a queue
-    assertEquals(Cause.SYNC_TIME, Bottleneck.of(window.builder().missed("backlog")).cause());
+    assertEquals(Cause.SYNC_TIME, ResourceRule.of(window.builder().missed("backlog")).cause());
   }
 
   @Test

@@ -1,4 +1,4 @@
-package org.ackmark.results.judge.summary;
+package org.ackmark.results.judge.limit;
 
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class Window {
   }
 
   public Limit limit() {
-    return Bottleneck.of(builder().ok());
+    return ResourceRule.of(builder().ok());
   }
 
   /** Returns the observation with its limit, as a run stores it. */

@@ -1,4 +1,4 @@
-package org.ackmark.results.judge.summary;
+package org.ackmark.results.judge.limit;
 
 import java.util.Optional;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package org.ackmark.results.judge.summary;
+package org.ackmark.results.judge.limit;
 
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +14,7 @@ import org.ackmark.results.model.Replication;
 /**
  * Finds the host that a replicated log waits for. A commit waits for the W-th fastest replica, so
  * only that one can be the bottleneck; slower ones are hidden. Which of its resources it is, the
- * {@link Bottleneck} rule decides. Immutable.
+ * {@link ResourceRule} decides. Immutable.
  */
 public final class HostBottleneck {
 
@@ -52,7 +52,7 @@ public final class HostBottleneck {
   public static Optional<Limit> of(Observation window) {
     return in(window)
         .flatMap(HostBottleneck::pace)
-        .map(_ -> Bottleneck.of(window))
+        .map(_ -> ResourceRule.of(window))
         .filter(limit -> limit.cause() != Limit.Cause.UNKNOWN);
   }
 
@@ -118,7 +118,7 @@ public final class HostBottleneck {
       return Optional.empty();
     }
     Limit own =
-        Bottleneck.of(ResourceUse.local(window, responseNs(slowest)).waitingFor(slowest, this));
+        ResourceRule.of(ResourceUse.local(window, responseNs(slowest)).waitingFor(slowest, this));
     return Optional.of(
         "The slowest %s is %s: it answers in %s, the fastest follower in %s.%s%s"
             .formatted(

@@ -1,4 +1,4 @@
-package org.ackmark.bench.machine.limit;
+package org.ackmark.results.judge.limit;
 
 import org.ackmark.results.model.Quantities;
 
@@ -6,10 +6,10 @@ import org.ackmark.results.model.Quantities;
  * The count, total duration and maximum duration of one type of process pause, such as garbage
  * collection. Immutable.
  */
-record Pauses(long count, long totalNs, long longestNs) {
+public record Pauses(long count, long totalNs, long longestNs) {
   public static final Pauses NONE = new Pauses(0, 0, 0);
 
-  Pauses plus(long lengthNs) {
+  public Pauses plus(long lengthNs) {
     return new Pauses(count + 1, totalNs + lengthNs, Math.max(longestNs, lengthNs));
   }
 

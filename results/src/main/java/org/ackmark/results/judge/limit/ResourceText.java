@@ -1,19 +1,19 @@
-package org.ackmark.results.judge.summary;
+package org.ackmark.results.judge.limit;
 
 import org.ackmark.results.model.Limit;
 import org.ackmark.results.model.Limit.Cause;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Replication;
 
-/** Words the evidence and the advice for each limit that {@link Bottleneck} can find. Pure. */
-final class BottleneckText {
+/** Words the evidence and the advice for each limit that {@link ResourceRule} can find. Pure. */
+final class ResourceText {
   static final Limit UNKNOWN =
       new Limit(
           Cause.UNKNOWN,
           "Commits mostly waited for something other than disk, CPU or network, such as a timer.",
           null);
 
-  private BottleneckText() {}
+  private ResourceText() {}
 
   static Limit quota(CpuUse cpu) {
     String evidence =
