@@ -11,13 +11,20 @@ import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.input.YamlNode;
+import org.ackmark.bench.measure.StoreKeys;
+import org.ackmark.bench.measure.open.Arrival;
+import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.KnobValues;
 import org.ackmark.bench.profile.Parameter;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.scenario.Scenario;
+import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Sharding;
 import org.ackmark.results.model.BackgroundPlace;
 import org.ackmark.results.model.ThreadKind;
+import org.ackmark.wal.Variant;
+import org.ackmark.wal.WalOptions;
 import picocli.CommandLine.Option;
 
 /**
@@ -45,7 +52,7 @@ public final class OpenLoadOptions extends ParameterOptions {
       description =
           "How writers wait for acknowledgements: callbacks, or one virtual or platform thread for"
               + " each record in flight (default: ${DEFAULT-VALUE}).")
-  public ThreadKind threads;
+  private ThreadKind threads;
 
   @Option(
       names = "--writers",
@@ -60,15 +67,53 @@ public final class OpenLoadOptions extends ParameterOptions {
     return Parameter.ALL.stream().filter(each -> each.option() != null && !declared.contains(each));
   }
 
-  public Scenario scenario() {
+  /**
+   * Returns the open loop for each record size, in rising order. Its log is a placeholder, and it
+   * has no rate yet.
+   */
+  public List<Point> workloads(Arrival arrival) {
+    Point typed =
+        new Point(
+            LogSpec.of(WalOptions.of(Variant.GROUP)),
+            store ? Benchmark.STORE_PUT : Benchmark.COMMIT,
+            threads,
+            values(),
+            place(),
+            new Point.Offer(arrival, 0));
+    return meanRecordSizes().stream()
+        .map(bytes ->
+            typed
+                .with(Parameter.WRITERS, writers())
+                .with(Parameter.RECORD_BYTES, bytes)
+                .with(Parameter.KEYS, StoreKeys.ofLoad(bytes).count()))
+        .toList();
+  }
+
+  /**
+   * Returns the only one of the {@link #workloads}, with random arrivals.
+   *
+   * @throws UsageException if several sizes were given
+   */
+  public Point workload() {
+    if (meanRecordSizes().size() > 1) {
+      throw new UsageException(
+          "--record-bytes takes one size here; compare several with ackmark load");
+    }
+    return workloads(Arrival.POISSON).getFirst();
+  }
+
+  private BackgroundPlace place() {
+    return background.io().isEmpty() ? BackgroundPlace.ALONE : background.place();
+  }
+
+  private Map<Parameter<?>, Object> values() {
     Map<Parameter<?>, Object> values = new HashMap<>();
     offered()
         .filter(each -> !each.equals(Parameter.SHARDS))
         .forEach(each ->
             change(each)
                 .ifPresent(change -> read(each, change).forEach(value -> values.put(each, value))));
-    return Parameter.scenario(
-        values, background.io().isEmpty() ? BackgroundPlace.ALONE : background.place());
+    return values;
   }
 
   private static <T> List<T> read(Parameter<T> parameter, Change change) {
@@ -107,21 +152,9 @@ public final class OpenLoadOptions extends ParameterOptions {
   }
 
   /** Returns the mean size of a record for each given size, in rising order. */
-  public List<Integer> meanRecordSizes() {
-    return recordBytes.stream().map(scenario()::meanRecordBytes).distinct().sorted().toList();
-  }
-
-  /**
-   * Returns the mean size of a record.
-   *
-   * @throws UsageException if several sizes were given
-   */
-  public int meanRecordBytes() {
-    if (meanRecordSizes().size() > 1) {
-      throw new UsageException(
-          "--record-bytes takes one size here; compare several with ackmark load");
-    }
-    return meanRecordSizes().getFirst();
+  private List<Integer> meanRecordSizes() {
+    Scenario scenario = Parameter.scenario(values(), place());
+    return recordBytes.stream().map(scenario::meanRecordBytes).distinct().sorted().toList();
   }
 
   /**
@@ -129,7 +162,7 @@ public final class OpenLoadOptions extends ParameterOptions {
    *
    * @throws UsageException if the number or the kind of threads is not possible in an open load
    */
-  public int writers() {
+  private int writers() {
     if (threads == ThreadKind.EVENT_LOOP) {
       throw new UsageException(
           "--threads event-loop is only for closed-loop benchmarks; use --threads callbacks, which"

@@ -50,8 +50,7 @@ final class Sides implements AutoCloseable {
     Sides sides =
         new Sides(
             Trial.open(
-                assignment(prepared, folder, load),
-                TrialRules.of(warmUp, true),
+                assignment(prepared, folder, load, warmUp),
                 log -> OpenedLog.log(log, disks),
                 load.loop(load.writers())));
     try {
@@ -79,16 +78,16 @@ final class Sides implements AutoCloseable {
       LogSpec buffered = LogSpec.of(WalOptions.of(Variant.BUFFERED)).on(load.log().replication());
       unsynced =
           Trial.open(
-              assignment(buffered, folder, load),
-              TrialRules.of(warmUp, true),
+              assignment(buffered, folder, load, warmUp),
               log -> OpenedLog.on(replicas.again(log.options(), Level.WRITTEN), Optional.empty()),
               load.loop(1));
     }
   }
 
-  private static Assignment assignment(LogSpec log, Path folder, PairedLoad load) {
+  private static Assignment assignment(LogSpec log, Path folder, PairedLoad load, WarmUp warmUp) {
     return Assignment.ofCommits(
-        MeasuredLog.of(log, folder, load.recordBytes(), null, null, null), load.writers());
+            MeasuredLog.of(log, folder, load.recordBytes(), null, null, null), load.writers())
+        .withRules(TrialRules.of(warmUp, true));
   }
 
   /** Returns the size of all files that exist at the same time, in bytes. */

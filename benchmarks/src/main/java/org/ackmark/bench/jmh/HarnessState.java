@@ -54,23 +54,24 @@ class HarnessState {
     return assignment;
   }
 
-  final TrialRules rules(BenchmarkParams params, boolean store) {
-    if (workspace != null) {
-      return TrialRules.of(params.getWarmup().getCount() == 0 ? WarmUp.NONE : WarmUp.AUTO, !store);
-    }
-    return JvmAssignment.given(TrialRules.PROPERTY, TrialRules.class).orElseThrow();
+  /** Returns the assignment with the rules that JMH's options imply, if it was started by hand. */
+  private Assignment ruled(Assignment assignment, BenchmarkParams params, boolean store) {
+    return workspace == null
+        ? assignment
+        : assignment.withRules(
+            TrialRules.of(params.getWarmup().getCount() == 0 ? WarmUp.NONE : WarmUp.AUTO, !store));
   }
 
   /** Opens the log or the store that the loop works on, and blocks while it warms up. */
   final void openTrial(BenchmarkParams params, Function<String, Assignment> byHand, ClosedLoop loop)
       throws IOException, InterruptedException {
-    Assignment assignment = assignment(byHand);
     boolean store = loop.work().startsWith("store-");
+    Assignment assignment = ruled(assignment(byHand), params, store);
     Disks disks = Handicap.GIVEN::disk;
     snapshots = params != null && "1".equals(params.getParam("snapshots"));
 
     table = assignment.turns() == null ? null : Path.of(assignment.turns());
-    TrialRules rules = rules(params, store);
+    TrialRules rules = assignment.rules();
     StoreOptions bounded =
         Sharding.boundedStore(
             rules.scenario().shards(),
@@ -85,7 +86,7 @@ class HarnessState {
           TrialRules.needsSnapshot(
               assignment.writers(), (long) assignment.keys() * assignment.log().recordBytes());
     }
-    trial = Trial.open(assignment, rules, opener, loop);
+    trial = Trial.open(assignment, opener, loop);
     // Its messages make the compiler discard code, so it comes as early as warm code allows.
     forecastIsDue = !rules.warmUp().automatic();
     if (!forecastIsDue) {

@@ -94,7 +94,7 @@ public class RecoveryBenchmark {
       Path directory = Path.of(assignment.log().directory());
       spec = assignment.log().spec();
       crashed = directory.resolve("crashed");
-      watchdog = new Watchdog(assignment.log(), rules(params, false).stuckAfterNs());
+      watchdog = new Watchdog(assignment.log(), assignment.rules().stuckAfterNs());
       watchdog.watch("recovery");
       records = Math.max(1, assignment.logBytes() / assignment.log().recordBytes());
       writeCrashed(assignment.log(), records, directory.resolve("log"), crashed);

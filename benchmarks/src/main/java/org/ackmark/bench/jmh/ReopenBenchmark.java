@@ -86,7 +86,7 @@ public class ReopenBenchmark {
           assignment(directory ->
               Assignment.byHand(variant, Replication.NONE, directory, recordBytes, 1, keys, 0, 0));
       log = assignment.log();
-      watchdog = new Watchdog(log, rules(params, true).stuckAfterNs());
+      watchdog = new Watchdog(log, assignment.rules().stuckAfterNs());
       watchdog.watch("put", progress::get);
       fill();
       if (!PageCache.evict(log.folder())) {

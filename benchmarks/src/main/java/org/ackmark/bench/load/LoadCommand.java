@@ -15,9 +15,12 @@ import org.ackmark.bench.command.TunedOption;
 import org.ackmark.bench.command.Within;
 import org.ackmark.bench.command.WorkloadOption;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.measure.open.Arrival;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.IdleChanges;
+import org.ackmark.bench.profile.LoadSubjects;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Sharding;
@@ -151,26 +154,19 @@ public final class LoadCommand extends RecordingCommand {
             : "applies only to key-value stores, but load measures logs";
     typed().refuse(why + "; use ackmark run --engine", "--engine");
 
-    List<Integer> sizes = traffic.meanRecordSizes();
+    List<Point> workloads = traffic.workloads(arrival);
     return new LoadPlan(
             session(replication.source(), doctor).withSecondDirectory(traffic.secondDirectory()),
-            subjects(),
+            LoadPlan.rows(workloads, subjects()),
             tuned.overrides(overrides),
-            arrival,
             rates,
             Optional.ofNullable(slo),
             duration,
             /* lengthens= */ !typed().has("--time"),
             warmUp == null ? WarmUp.AUTO : WarmUp.fixed(warmUp),
-            sizes.getLast(),
-            traffic.threads,
-            traffic.writers(),
             seed().orElseGet(SessionOptions::newSeed),
             /* cleansAll= */ true,
-            traffic.scenario(),
-            traffic.store,
-            /* blocks= */ 1,
-            sizes.subList(0, sizes.size() - 1))
+            /* blocks= */ 1)
         .interleaved(tuned.file().isPresent());
   }
 

@@ -62,8 +62,10 @@ final class LoadJson {
     Map<String, Object> tree = new LinkedHashMap<>(plan.resolvedTree());
     tree.put("blocks", plan.blocks());
     tree.put("seed", plan.seed());
-    tree.put("timeNs", plan.timeNs());
-    plan.maxBytes().ifPresent(bytes -> tree.put("maxBytes", bytes));
+    LoadEstimate estimate = new LoadEstimate(plan);
+    tree.put("timeNs", estimate.timeNs());
+    estimate.maxBytes().ifPresent(bytes -> tree.put("maxBytes", bytes));
+    tree.put("likelyBytes", estimate.likelyBytes());
     return JsonText.pretty(tree);
   }
 }

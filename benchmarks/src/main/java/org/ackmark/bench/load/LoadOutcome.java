@@ -34,7 +34,12 @@ record LoadOutcome(
   }
 
   private String name(VariantOutcome variant) {
-    return plan.name(variant.subject(), variant.recordBytes());
+    return plan.rows().stream()
+        .filter(
+            it -> it.log().equals(variant.subject()) && it.recordBytes() == variant.recordBytes())
+        .map(it -> plan.names().of(it.stored()))
+        .findFirst()
+        .orElseThrow();
   }
 
   private LoadNames names() {

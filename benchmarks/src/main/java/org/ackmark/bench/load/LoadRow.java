@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
-import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.results.judge.answer.SeparateDisk;
 import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.judge.verdict.Gap;
@@ -17,8 +17,7 @@ import org.ackmark.results.model.Status;
 final class LoadRow {
   private final LoadPlan plan;
   private final RateObserver observer;
-  private final LogSpec subject;
-  private final int recordBytes;
+  private final Point point;
   private final long capacity;
   private final Optional<Gap> droppedSyncs;
   private final Slo slo;
@@ -29,16 +28,14 @@ final class LoadRow {
   LoadRow(
       LoadPlan plan,
       RateObserver observer,
-      LogSpec subject,
-      int recordBytes,
+      Point point,
       long capacity,
       Optional<Gap> droppedSyncs) {
     this.plan = plan;
     this.observer = observer;
-    this.subject = subject;
-    this.recordBytes = recordBytes;
+    this.point = point;
     this.capacity = capacity;
-    this.droppedSyncs = droppedSyncs.filter(_ -> subject.syncs());
+    this.droppedSyncs = droppedSyncs.filter(_ -> point.log().syncs());
     this.slo = plan.slo().orElse(Slo.NONE);
     this.rates = plan.rates(capacity);
   }
@@ -52,12 +49,11 @@ final class LoadRow {
   }
 
   VariantOutcome outcome() {
-    return new VariantOutcome(subject, capacity, trials, plan.slo(), found, droppedSyncs);
+    return new VariantOutcome(point.log(), capacity, trials, plan.slo(), found, droppedSyncs);
   }
 
   /** Measures each given rate once, or all loads of a plan with one block. */
   void measureBlock() throws IOException, InterruptedException {
-    observer.use(plan, recordBytes);
     int loads = plan.blocks() > 1 ? plan.ratesPerSecond().size() : Integer.MAX_VALUE;
     for (int i = 0; i < loads && !(plan.needsCapacity() && anyFailed(trials)); i++) {
       OptionalLong rate = rates.next();
@@ -77,8 +73,7 @@ final class LoadRow {
     if (!ladder.includes(block, rate) || hasFailedUpTo(rate)) {
       return;
     }
-    observer.use(plan, recordBytes);
-    trials.add(observer.observe(subject, rate, capacity, plan.stepNs(rate, capacity)));
+    trials.add(observer.observe(point.at(rate), capacity, plan.stepNs(rate, capacity)));
     if (block == 0) {
       ladder.ended(rate, trials.getLast().fate(slo).fellBehind());
     }
@@ -87,7 +82,6 @@ final class LoadRow {
 
   /** Finds the highest rate that meets the objective more precisely than the steps of the curve. */
   void searchBetweenSteps() throws IOException, InterruptedException {
-    observer.use(plan, recordBytes);
     long lowestMiss = Long.MAX_VALUE;
     // If the longer windows refute a step, the second round begins at the step below.
     for (int round = 0; round < 2 && found.isEmpty(); round++) {
@@ -99,7 +93,7 @@ final class LoadRow {
           next.isPresent() && !hasFailedUpTo(next.getAsLong());
           next = search.next()) {
         long rate = next.getAsLong();
-        trials.add(observer.observe(subject, rate, capacity, plan.searchNs(rate)));
+        trials.add(observer.observe(point.at(rate), capacity, plan.searchNs(rate)));
         search.ended(trials.getLast().meets(slo));
         lowestMiss = trials.getLast().meets(slo) ? lowestMiss : Math.min(lowestMiss, rate);
       }
@@ -137,8 +131,8 @@ final class LoadRow {
     long windowNs = plan.windowNs(rate);
     trials.add(
         plan.compares() && !plan.searches()
-            ? observer.compare(subject, trials.size(), rate, capacity, windowNs)
-            : observer.observe(subject, rate, capacity, windowNs));
+            ? observer.compare(point.at(rate), trials.size(), capacity, windowNs)
+            : observer.observe(point.at(rate), capacity, windowNs));
     rates.ended(trials.getLast().meets(slo));
     found = rates.found();
   }
@@ -147,7 +141,7 @@ final class LoadRow {
     // If no rate meets the objective, a tiny one would have too few commits to say why.
     long rate = found.orElse(LoadPlan.roundedRate(capacity * LoadPlan.COMPARED_PERCENT / 100.0));
     for (int block = 0; block < SeparateDisk.MIN_BLOCKS; block++) {
-      trials.add(observer.compare(subject, block, rate, capacity, plan.windowNs(rate)));
+      trials.add(observer.compare(point.at(rate), block, capacity, plan.windowNs(rate)));
       found = trials.getLast().meets(slo) ? found : OptionalLong.empty();
     }
   }

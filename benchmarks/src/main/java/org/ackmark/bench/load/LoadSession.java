@@ -8,13 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.ExperimentEnd;
 import org.ackmark.bench.session.MeasurementMethod;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.UsualConditions;
-import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.answer.BackgroundComparison;
+import org.ackmark.results.judge.tradeoff.LoadNames;
 import org.ackmark.results.judge.tradeoff.RoundRates;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.judge.verdict.SyncDoubts;
@@ -58,7 +59,7 @@ public final class LoadSession extends RateExperiment {
   @Override
   public Identity identity() {
     int version = MeasurementMethod.OPEN_LOOP.version(plan.subjects());
-    return new Identity(version, LoadMetrics.BENCHMARK, plan.resolvedTree(), plan.seed());
+    return new Identity(version, LoadPlan.BENCHMARK, plan.resolvedTree(), plan.seed());
   }
 
   @Override
@@ -68,20 +69,19 @@ public final class LoadSession extends RateExperiment {
 
   @Override
   public ExperimentEnd measure(Recording recording) throws IOException, InterruptedException {
-    int rates = plan.searches() ? 0 : plan.rows() * plan.ratesPerVariant();
-    ProgressLine progress = new ProgressLine(recording.console(), rates, plan.timeNs());
+    LoadEstimate estimate = new LoadEstimate(plan);
+    int rates = plan.searches() ? 0 : plan.rows().size() * estimate.loadsPerRow();
+    ProgressLine progress = new ProgressLine(recording.console(), rates, estimate.timeNs());
 
     findings = recording.results().findings();
     Optional<Gap> dropped = SyncDoubts.of(findings).dropped();
-    try (RateObserver _ = start(recording, progress)) {
-      for (int recordBytes : plan.recordSizes()) {
-        observer.use(plan, recordBytes);
-        for (LogSpec subject : plan.subjects()) {
-          observer
-              .capacity(subject)
-              .ifPresent(
-                  it -> rows.add(new LoadRow(plan, observer, subject, recordBytes, it, dropped)));
-        }
+    LoadNames names = plan.names();
+    try (RateObserver _ =
+        start(recording, progress, it -> names.of(it.at(0).in(plan.scenario().place()).stored()))) {
+      for (Point row : plan.rows()) {
+        observer
+            .capacity(row)
+            .ifPresent(it -> rows.add(new LoadRow(plan, observer, row, it, dropped)));
       }
       if (plan.drawsCurve()) {
         measureCurve(progress);

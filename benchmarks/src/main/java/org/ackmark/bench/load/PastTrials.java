@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.model.BackgroundPlace;
 import org.ackmark.results.model.Observation;
@@ -15,17 +15,12 @@ import org.ackmark.results.model.Observation;
  * saved measurement does not match the requested log and rate. Not thread-safe.
  */
 final class PastTrials {
-  private LoadPlan plan;
+
   private final Queue<Observation> left;
 
-  PastTrials(LoadPlan plan, List<Observation> observed) {
-    this.plan = plan;
-    this.left = new ArrayDeque<>(observed);
-  }
+  PastTrials(List<Observation> observed) {
 
-  /** Continues with a plan that differs only in its record size. */
-  void use(LoadPlan resized) {
-    plan = resized;
+    this.left = new ArrayDeque<>(observed);
   }
 
   boolean isEmpty() {
@@ -33,35 +28,28 @@ final class PastTrials {
   }
 
   /**
-   * Returns the first remaining observation of this log, at any rate. One without a rate says why
-   * the log was not measured, and is removed.
+   * Returns the first remaining observation of this row, at any rate and in any place. One without
+   * a rate says why the log was not measured, and is removed.
    */
-  Optional<Observation> firstOf(LogSpec subject) {
+  Optional<Observation> firstOf(Point row) {
     Optional<Observation> first =
-        left.stream()
-            .filter(it ->
-                isOf(
-                    it,
-                    subject,
-                    RateTrial.ratePerSecond(it),
-                    plan.compares() ? BackgroundPlace.of(it.point()) : BackgroundPlace.ALONE))
-            .findFirst();
+        left.stream().filter(it -> it.point().equals(like(it, row).stored())).findFirst();
     first.filter(it -> RateTrial.ratePerSecond(it) == 0).ifPresent(left::remove);
     return first;
   }
 
-  /** Returns whether the next observation is of this log at this rate. Drops all if not. */
-  boolean continueWith(LogSpec subject, long ratePerSecond, BackgroundPlace place) {
-    if (!isEmpty() && !isOf(left.element(), subject, ratePerSecond, place)) {
+  /** Returns whether the next observation is of this point. Drops all if not. */
+  boolean continueWith(Point point) {
+    if (!isEmpty() && !left.element().point().equals(point.stored())) {
       left.clear();
     }
     return !isEmpty();
   }
 
-  private boolean isOf(
-      Observation past, LogSpec subject, long ratePerSecond, BackgroundPlace place) {
-    LoadPlan placed = plan.withScenario(plan.scenario().in(place));
-    return past.point().equals(LoadMetrics.point(placed, subject, ratePerSecond));
+  private static Point like(Observation past, Point row) {
+    boolean placed = row.scenario().background() != null;
+    return row.at(RateTrial.ratePerSecond(past))
+        .in(placed ? BackgroundPlace.of(past.point()) : BackgroundPlace.ALONE);
   }
 
   /** Returns the next observation, and removes it. There must be one. */

@@ -1,8 +1,9 @@
 package org.ackmark.bench.load;
 
 import java.util.Locale;
-import org.ackmark.bench.measure.StoreKeys;
-import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.bench.profile.Parameter;
+import org.ackmark.bench.profile.Point;
+import org.ackmark.results.judge.tradeoff.LoadNames;
 import org.ackmark.results.model.Quantities;
 
 /** Renders the plan of {@code ackmark load} as text. Has no side effects. */
@@ -10,37 +11,39 @@ final class PlanText {
   private PlanText() {}
 
   static String announcement(LoadPlan plan) {
-    int rates = plan.ratesPerVariant() / plan.blocks();
+    LoadEstimate estimate = new LoadEstimate(plan);
+    Point largest = plan.rows().getLast();
+    int rates = estimate.loadsPerRow() / plan.blocks();
     long windowNs = plan.scenario().windowNs(plan.windowNs());
     boolean longer =
         (plan.drawsCurve() && plan.lengthens())
             || plan.ratesPerSecond().stream().anyMatch(it -> plan.windowNs(it) > windowNs);
     return "open loop%s: %s, %s%s for %s%s, about %s%s%s"
         .formatted(
-            plan.store()
-                ? " of puts into "
-                    + Quantities.count(StoreKeys.ofLoad(plan.recordBytes()).count(), "key")
+            largest.benchmark().usesStore()
+                ? " of puts into " + Quantities.count(largest.value(Parameter.KEYS), "key")
                 : "",
             Quantities.count(
-                plan.rows(),
+                plan.rows().size(),
                 plan.replicated()
                     ? "replicated log"
-                    : plan.shards().isEmpty() && plan.smallerRecordBytes().isEmpty()
+                    : plan.shards().isEmpty() && plan.recordSizes().size() == 1
                         ? "variant"
                         : "configuration"),
             plan.searches() || plan.drawsCurve() ? "about " : "",
             Quantities.count(rates, plan.compares() ? "load" : "rate"),
             (longer ? "at least " : "") + Quantities.exactTime(windowNs),
             rates == 1 ? "" : " each",
-            Quantities.duration(plan.timeNs()),
-            plan.maxBytes().isPresent()
-                ? ", at most " + Quantities.size(plan.maxBytes().getAsLong())
-                : "",
+            Quantities.duration(estimate.timeNs()),
+            estimate.maxBytes().isPresent()
+                ? ", at most " + Quantities.size(estimate.maxBytes().getAsLong())
+                : "\non a fast disk about %s written"
+                    .formatted(Quantities.size(estimate.likelyBytes())),
             plan.blocks() == 1
                 ? ""
                 : "\n%s in %s blocks%s"
                     .formatted(
-                        plan.rows() > 1 ? "they are interleaved" : "measured",
+                        plan.rows().size() > 1 ? "they are interleaved" : "measured",
                         plan.blocks(),
                         plan.drawsCurve() && plan.lengthens()
                             ? "; a slow disk takes several times as long"
@@ -49,10 +52,9 @@ final class PlanText {
 
   static String dryRun(LoadPlan plan) {
     StringBuilder text = new StringBuilder();
-    for (int bytes : plan.recordSizes()) {
-      for (LogSpec subject : plan.subjects()) {
-        text.append(plan.name(subject, bytes) + ": " + rates(plan) + System.lineSeparator());
-      }
+    LoadNames names = plan.names();
+    for (Point row : plan.rows()) {
+      text.append(names.of(row.stored()) + ": " + rates(plan) + System.lineSeparator());
     }
     plan.needsInWords().ifPresent(it -> text.append(it).append(System.lineSeparator()));
     return text.append(announcement(plan)).append(System.lineSeparator()).toString();
@@ -70,12 +72,12 @@ final class PlanText {
             : "maximum throughput, then rates from a light load up to it";
   }
 
-  static String capacity(LoadPlan plan, String name, long perSecond) {
+  static String capacity(Point row, String name, long perSecond) {
     return String.format(
         Locale.ROOT,
         "%s: capacity about %,d/s, in a closed loop with %,d records in flight",
         name,
         perSecond,
-        plan.bound());
+        row.writers());
   }
 }

@@ -1,8 +1,10 @@
 package org.ackmark.bench.load;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.doctor.Diagnosis;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.Experiment;
@@ -24,8 +26,9 @@ public abstract class RateExperiment implements Experiment {
   }
 
   /** Creates the observer, which the caller closes. */
-  protected final RateObserver start(Recording recording, ProgressLine progress) {
-    observer = new RateObserver(loads, probe, recording, progress);
+  protected final RateObserver start(
+      Recording recording, ProgressLine progress, Function<Point, String> names) {
+    observer = new RateObserver(loads, names, probe, recording, progress);
     return observer;
   }
 
@@ -41,7 +44,7 @@ public abstract class RateExperiment implements Experiment {
 
   @Override
   public final long neededBytes() {
-    return loads.neededBytes(probe.occupiedBytes());
+    return new LoadEstimate(loads).neededBytes(probe.occupiedBytes());
   }
 
   @Override

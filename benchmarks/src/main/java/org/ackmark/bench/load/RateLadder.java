@@ -1,5 +1,6 @@
 package org.ackmark.bench.load;
 
+import java.util.stream.LongStream;
 import org.ackmark.results.judge.tradeoff.RoundRates;
 
 /**
@@ -53,6 +54,11 @@ final class RateLadder {
 
   /** Returns about how many loads the row gets in so many blocks. */
   long expectedLoads(int blocks) {
-    return 1 + blocks * RoundRates.all().filter(it -> it <= capacity && includes(0, it)).count();
+    return 1 + blocks * expectedRates().count();
+  }
+
+  /** Returns the rates that the row will probably sustain. */
+  LongStream expectedRates() {
+    return RoundRates.all().filter(it -> it <= capacity && includes(0, it));
   }
 }

@@ -10,9 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import org.ackmark.bench.engine.Attempt;
+import org.ackmark.bench.engine.LoadMetrics;
+import org.ackmark.bench.engine.PlannedObservation;
+import org.ackmark.bench.engine.Runner;
 import org.ackmark.bench.input.Label;
+import org.ackmark.bench.measure.TrialResult;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.replicas.spec.Replication;
-import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.BlockProbe;
 import org.ackmark.bench.session.BlockRecord;
 import org.ackmark.bench.session.Floors;
@@ -22,10 +27,11 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.judge.verdict.SyncDoubts;
 import org.ackmark.results.model.BackgroundPlace;
+import org.ackmark.results.model.Metric;
 import org.ackmark.results.model.Observation;
-import org.ackmark.results.model.Point;
 import org.ackmark.results.model.ProbePoint;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Readings;
 import org.ackmark.results.model.Slo;
 import org.ackmark.results.show.table.TrialLine;
 
@@ -39,30 +45,30 @@ public final class RateObserver implements AutoCloseable {
   private final BlockProbe probe;
   private final Recording recording;
   private final ProgressLine progress;
-  private final RateRunner runner;
+  private final Runner runner;
+  private final LoadWindows windows;
   private final BlockRecord record;
   private final PastTrials past;
-  private LoadPlan plan; // with the record size of the next loads
-  private Function<LogSpec, String> names = LogSpec::label;
+  private final LoadPlan plan;
+  private final Function<Point, String> names;
 
   /** Creates an observer that continues where an earlier attempt was stopped. */
-  public RateObserver(LoadPlan plan, BlockProbe probe, Recording recording, ProgressLine progress) {
+  public RateObserver(
+      LoadPlan plan,
+      Function<Point, String> names,
+      BlockProbe probe,
+      Recording recording,
+      ProgressLine progress) {
+    this.names = names;
     this.plan = plan;
     this.probe = probe;
     this.recording = recording;
     this.progress = progress;
-    this.runner = new RateRunner(plan, recording);
+    this.runner = new Runner(recording, plan.session().hosts());
+    this.windows = new LoadWindows(plan, runner);
     this.record = new BlockRecord(recording.results().observationLog(), recording.observed());
-    this.past = new PastTrials(plan, recording.observed());
+    this.past = new PastTrials(recording.observed());
     probe.resume(recording.probed());
-  }
-
-  /** Lets the following loads have one of a plan's record sizes, and the names of its rows. */
-  void use(LoadPlan whole, int recordBytes) {
-    plan = whole.withRecordBytes(recordBytes);
-    names = log -> whole.name(log, recordBytes);
-    runner.use(plan);
-    past.use(plan);
   }
 
   public List<Observation> observations() {
@@ -73,8 +79,8 @@ public final class RateObserver implements AutoCloseable {
    * Measures the capacity of a log with the largest number of records in flight. Returns 0 if the
    * rates do not depend on it, and empty if the log can't be loaded; an observation then says why.
    */
-  public OptionalLong capacity(LogSpec subject) throws IOException, InterruptedException {
-    Optional<Observation> earlier = past.firstOf(subject);
+  public OptionalLong capacity(Point row) throws IOException, InterruptedException {
+    Optional<Observation> earlier = past.firstOf(row);
     if (earlier.isPresent()) {
       return RateTrial.ratePerSecond(earlier.get()) == 0
           ? OptionalLong.empty()
@@ -82,35 +88,31 @@ public final class RateObserver implements AutoCloseable {
               earlier.get().metrics().getOrDefault(LoadMetrics.CAPACITY, 0.0).longValue());
     }
     progress.pause("probing the device");
-    String refused =
-        subject.hasFiles() ? subject.fileMethod().map(before()::refused).orElse(null) : null;
-    if (refused != null) {
-      keep(LoadMetrics.withoutRate(plan, subject, record.size()).skipped(refused));
+    Optional<Observation> skipped = next(row).skipped(before());
+    if (skipped.isPresent()) {
+      keep(skipped.get());
       return OptionalLong.empty();
     }
     if (!plan.needsCapacity()) {
       return OptionalLong.of(0);
     }
-    progress.pause(title(subject) + ": measuring its capacity");
-    String name = subject.label().replace(' ', '_') + "_capacity";
-    LoadResult estimate =
-        runner
-            .run(
-                subject,
-                plan.scenario().in(BackgroundPlace.ALONE),
-                0,
-                LoadPlan.ESTIMATE_NS,
-                0,
-                name)
-            .result();
+    progress.pause(title(row) + ": measuring its capacity");
+    TrialResult estimate =
+        windows.run(next(row.in(BackgroundPlace.ALONE)), LoadPlan.ESTIMATE_NS, 0, 0).result();
     recording.throwIfStopped();
     if (estimate.failure() != null) {
-      keep(LoadMetrics.withoutRate(plan, subject, record.size()).failed(estimate.failure()));
+      keep(next(row).observation(row.log()).time(Instant.now(), 0).failed(estimate.failure()));
       return OptionalLong.empty();
     }
-    long capacity = Math.max(1, Math.round(estimate.achievedPerSecond()));
-    progress.note(PlanText.capacity(plan, title(subject), capacity));
+    Readings readings = estimate.readings();
+    long capacity = Math.max(1, Math.round(readings.perSecond(readings.count(Metric.COMMITS))));
+    progress.note(PlanText.capacity(row, title(row), capacity));
     return OptionalLong.of(capacity);
+  }
+
+  /** Each load is a block of its own. */
+  private PlannedObservation next(Point point) {
+    return new PlannedObservation(record.size(), 0, point, null);
   }
 
   private void keep(Observation observation) {
@@ -128,80 +130,59 @@ public final class RateObserver implements AutoCloseable {
    * and the old files may lie on a fast part of the device.
    */
   public void renew() throws IOException {
-    runner.close();
+    windows.close();
     if (past.isEmpty()) {
       runner.renewFiles();
     }
   }
 
-  /** Measures one rate. Blocks until it has ended. The capacity is 0 if not measured. */
-  public RateTrial observe(
-      LogSpec subject, long ratePerSecond, long capacityPerSecond, long windowNs)
-      throws IOException, InterruptedException {
-    return observe(subject, plan.scenario().place(), ratePerSecond, capacityPerSecond, windowNs);
-  }
-
   /**
    * Measures one rate with the background I/O in each place, in an order that turns with the number
-   * of the block. Returns the load in the place of the plan.
+   * of the block. Returns the load in the place of the point.
    */
-  public RateTrial compare(
-      LogSpec subject, int block, long ratePerSecond, long capacityPerSecond, long windowNs)
+  public RateTrial compare(Point point, int block, long capacityPerSecond, long windowNs)
       throws IOException, InterruptedException {
     List<BackgroundPlace> places = new ArrayList<>(plan.session().backgroundPlaces());
     Collections.rotate(places, block);
     Map<BackgroundPlace, RateTrial> trials = new EnumMap<>(BackgroundPlace.class);
     for (BackgroundPlace place : places) {
-      trials.put(place, observe(subject, place, ratePerSecond, capacityPerSecond, windowNs));
+      trials.put(place, observe(point.in(place), capacityPerSecond, windowNs));
     }
-    return trials.get(plan.scenario().place());
+    return trials.get(point.place());
   }
 
-  private RateTrial observe(
-      LogSpec subject,
-      BackgroundPlace place,
-      long ratePerSecond,
-      long capacityPerSecond,
-      long windowNs)
+  /** Measures a point at its rate. Blocks until it has ended. The capacity is 0 if not measured. */
+  public RateTrial observe(Point point, long capacityPerSecond, long windowNs)
       throws IOException, InterruptedException {
-    Scenario scenario = plan.scenario().in(place);
-    if (past.continueWith(subject, ratePerSecond, place)) {
+    if (past.continueWith(point)) {
       progress.skip();
       return new RateTrial(past.take(), false);
     }
     String title =
-        title(subject)
+        title(point)
             + " "
-            + Quantities.number(ratePerSecond)
+            + Quantities.number(point.offer().perSecond())
             + "/s"
-            + (plan.compares() ? ", " + place.words() : "");
+            + (plan.compares() ? ", " + point.place().words() : "");
     progress.begin(title);
     Floors before = before();
-    int number = record.size();
-    Instant startedAt = Instant.now();
-    String name = LoadMetrics.fileName(plan, subject, ratePerSecond, number);
-    Point point = LoadMetrics.point(plan.withScenario(scenario), subject, ratePerSecond);
-    long repetition = observations().stream().filter(it -> it.point().equals(point)).count();
-    RateRunner.Ended ended =
-        runner.run(subject, scenario, ratePerSecond, windowNs, repetition, name);
+    var stored = point.stored();
+    long repetition = observations().stream().filter(it -> it.point().equals(stored)).count();
+    Attempt attempt = windows.run(next(point), windowNs, capacityPerSecond, repetition);
     recording.throwIfStopped();
-    LoadMetrics metrics =
-        new LoadMetrics(
-            plan.withScenario(scenario),
-            ended.log(),
-            ratePerSecond,
-            capacityPerSecond,
-            number,
-            startedAt,
-            ended.result());
-    record.add(metrics);
-    Floors after = recording.probeInPlace(probe, number + 1);
+    record.add(attempt);
+    Floors after = recording.probeInPlace(probe, record.size());
     record.end(after);
     record.begin(after);
-    RateTrial trial = new RateTrial(metrics.observation(before, after), false);
-    boolean dropped = subject.syncs() && SyncDoubts.of(recording.results()).dropped().isPresent();
+    RateTrial trial = new RateTrial(attempt.observation(before, after), false);
+    boolean dropped =
+        point.log().syncs() && SyncDoubts.of(recording.results()).dropped().isPresent();
     progress.end(title, TrialLine.of(trial, plan.slo().orElse(Slo.NONE), dropped));
     return trial;
+  }
+
+  private String title(Point point) {
+    return title(point.log(), names.apply(point));
   }
 
   /** Returns a log's name for a progress line, for which the label of one in zones is too long. */
@@ -214,14 +195,10 @@ public final class RateObserver implements AutoCloseable {
         .orElse(name);
   }
 
-  private String title(LogSpec subject) {
-    return title(subject, names.apply(subject));
-  }
-
   /** Ends the measuring JVMs. The observations can still be read. */
   @Override
   public void close() throws IOException {
-    runner.close();
+    windows.close();
   }
 
   private Floors before() throws IOException {

@@ -1,18 +1,12 @@
 /**
- * Open-loop load tests: records are sent on a fixed schedule, however fast the log responds, and
- * latency is measured from the scheduled send time.
+ * Implements {@code ackmark load}, which chooses the rates of open loops. {@code tune} measures its
+ * rates through the same {@link org.ackmark.bench.load.RateObserver}.
  *
  * <pre>
- *   LoadSession ── LoadPlan, environment checks, result files
+ *   LoadSession ── LoadPlan, LoadEstimate
  *      ├── LoadRow ── RateLadder, Rates (GivenRates, Search): choose the next rate
- *      └── RateObserver ── RateRunner ── LoadMain, in a worker ── Trial
- *             └── LoadMetrics, RateVerdict        OpenLoad ── OpenLoop, InFlight
- *                                                 MachineWatch, WatchedDisk ── Attribution
+ *      └── RateObserver ── PastTrials: probes, stores and resumes
+ *             └── LoadWindows, LoadSpace ── the engine's Runner
  * </pre>
- *
- * <p>The fixed schedule avoids coordinated omission (G. Tene, wrk2). A load generator that waits
- * for each response sends nothing while the log is stalled, so the stall barely appears in its
- * results. Here, every record that was due during the stall is counted, and its latency includes
- * the time that it waited to be sent.
  */
 package org.ackmark.bench.load;

@@ -31,6 +31,7 @@ import org.ackmark.wal.WalOptions;
  * @param bytes the number of bytes written to the log after which a measured iteration stops
  * @param turns the socket of the coordinator that lets several benchmark JVMs take turns; null if
  *     this JVM runs alone
+ * @param rules how the trial warms up, cleans its log and ends
  */
 @RecordBuilder
 public record Assignment(
@@ -43,15 +44,26 @@ public record Assignment(
     long logBytes,
     long warmUpBytes,
     long bytes,
-    String turns)
+    String turns,
+    TrialRules rules)
     implements AssignmentBuilder.With {
   private static final String DETAILS = "details.json";
   private static final String REMARK = "remark.txt";
 
-  /** Returns an assignment of commits without a byte limit. */
+  /** Returns an assignment of commits without a byte limit or a warm-up. */
   public static Assignment ofCommits(MeasuredLog log, int writers) {
     return new Assignment(
-        log.spec().name(), log, writers, 0, 0, 0, 0, Long.MAX_VALUE, Long.MAX_VALUE, null);
+        log.spec().name(),
+        log,
+        writers,
+        0,
+        0,
+        0,
+        0,
+        Long.MAX_VALUE,
+        Long.MAX_VALUE,
+        null,
+        TrialRules.of(WarmUp.NONE, false));
   }
 
   /** Like {@link #ofCommits}, for puts into a store on that log. */

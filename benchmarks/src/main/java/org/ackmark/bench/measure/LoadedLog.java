@@ -68,13 +68,13 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
    */
   static LoadedLog open(
       Assignment assignment,
-      TrialRules rules,
       Trial.Opener opener,
       boolean store,
       Watchdog watchdog,
       AtomicLong commits,
       int maxRecordBytes)
       throws IOException, InterruptedException {
+    TrialRules rules = assignment.rules();
     WriterGroup group =
         new WriterGroup(
             assignment.log().recordBytes(), store, rules.scenario(), rules.seed(), maxRecordBytes);
@@ -84,7 +84,7 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
       for (int i = 0; i < logs.size(); i++) {
         watchdog.watch("open");
         Shard shard = new Shard(i, logs.size());
-        shards.add(filled(assignment, shard, opener.open(logs.get(i)), rules, group, watchdog));
+        shards.add(filled(assignment, shard, opener.open(logs.get(i)), group, watchdog));
       }
       return new LoadedLog(shards, group, watchdog, commits);
     } catch (IOException | InterruptedException | RuntimeException e) {
@@ -98,18 +98,14 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
 
   /** Fills a store. Closes it if that fails. */
   private static Target filled(
-      Assignment assignment,
-      Shard shard,
-      OpenedLog opened,
-      TrialRules rules,
-      WriterGroup group,
-      Watchdog watchdog)
+      Assignment assignment, Shard shard, OpenedLog opened, WriterGroup group, Watchdog watchdog)
       throws IOException, InterruptedException {
     try {
       if (opened.store() != null) {
         AtomicLong puts = new AtomicLong();
         watchdog.watch("put", puts::get);
         StoreKeys keys = new StoreKeys(shard.share(assignment.keys()));
+        TrialRules rules = assignment.rules();
         if ((rules.rehearsed() || rules.cleans()) && opened.store() instanceof LogStore store) {
           keys.fillInBatches(
               store, group.records(), assignment.log().recordBytes(), puts::incrementAndGet);
@@ -117,7 +113,7 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
           keys.fill(opened, group.records(), puts::incrementAndGet);
         }
       }
-      return new Target(assignment, shard, opened, rules, group);
+      return new Target(assignment, shard, opened, group);
     } catch (IOException | InterruptedException | RuntimeException e) {
       try (opened) {
         throw e;

@@ -36,9 +36,9 @@ public final class Target implements CommitTarget, AutoCloseable {
   private final long recordsPerSnapshot;
   private boolean replicaIsSilent;
 
-  /** The assignment and the rules are those of all shards together. */
-  Target(
-      Assignment assignment, Shard shard, OpenedLog opened, TrialRules rules, WriterGroup group) {
+  /** The assignment is that of all shards together. */
+  Target(Assignment assignment, Shard shard, OpenedLog opened, WriterGroup group) {
+    TrialRules rules = assignment.rules();
     this.shard = shard;
     this.roomRecords = Math.ceilDiv(rules.roomRecords(), shard.count());
     this.recordsPerSnapshot = rules.recordsPerSnapshot();

@@ -42,13 +42,13 @@ public final class Trial implements AutoCloseable {
     OpenedLog open(MeasuredLog log) throws IOException, InterruptedException;
   }
 
-  private Trial(Assignment assignment, TrialRules rules, Watchdog watchdog, Warmer warmer)
+  private Trial(Assignment assignment, Watchdog watchdog, Warmer warmer)
       throws IOException, InterruptedException {
     this.assignment = assignment;
-    this.rules = rules;
+    this.rules = assignment.rules();
     this.watchdog = watchdog;
     this.warmer = warmer;
-    BackgroundWriter bursts = TrialBackground.prepare(assignment, rules); // holds no open file yet
+    BackgroundWriter bursts = TrialBackground.prepare(assignment); // holds no open file yet
     this.log = warmer.open();
     this.replicas = log.target().opened().replicas();
 
@@ -60,12 +60,11 @@ public final class Trial implements AutoCloseable {
    * Opens the log, and blocks while it warms up. The caller then runs the warm-up's {@link
    * WarmUp#lastIterationNs last iteration} in the same way as its windows.
    */
-  public static Trial open(Assignment assignment, TrialRules rules, Opener opener, Load.Kind kind)
+  public static Trial open(Assignment assignment, Opener opener, Load.Kind kind)
       throws IOException, InterruptedException {
-    Watchdog watchdog = new Watchdog(assignment.log(), rules.stuckAfterNs());
+    Watchdog watchdog = new Watchdog(assignment.log(), assignment.rules().stuckAfterNs());
     try {
-      return new Trial(
-          assignment, rules, watchdog, new Warmer(assignment, rules, opener, kind, watchdog));
+      return new Trial(assignment, watchdog, new Warmer(assignment, opener, kind, watchdog));
     } catch (IOException | InterruptedException | RuntimeException | Error e) {
       watchdog.close();
       throw e;

@@ -25,7 +25,8 @@ final class TrialBackground implements AutoCloseable {
   /**
    * Prepares the bursts of a trial, so that the disk can rest during its warm-up; null for none.
    */
-  static BackgroundWriter prepare(Assignment assignment, TrialRules rules) throws IOException {
+  static BackgroundWriter prepare(Assignment assignment) throws IOException {
+    TrialRules rules = assignment.rules();
     Optional<BackgroundIo> io = rules.scenario().running();
     return io.isEmpty()
         ? null

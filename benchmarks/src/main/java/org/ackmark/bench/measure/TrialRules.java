@@ -7,7 +7,7 @@ import org.ackmark.bench.scenario.Scenario;
 
 /**
  * Settings for running a benchmark trial: warm-up, log truncation, minimum sample count and hang
- * timeout. A compared build reads it as JSON, so a changed field needs a new {@code BuildProtocol}.
+ * timeout. They are part of an {@link Assignment}.
  *
  * @param cleans whether the start of the log is truncated while the benchmark runs
  * @param minOperations the minimum number of timed operations; the measurement is extended until it
@@ -38,9 +38,6 @@ public record TrialRules(
     long roomRecords,
     long recordsPerSnapshot)
     implements TrialRulesBuilder.With {
-  /** The system property that passes the rules to a JVM of JMH. */
-  public static final String PROPERTY = "ackmark.rules";
-
   /** Its snapshots write a sixteenth of what its log does, so a window may do without one. */
   private static final long SMALL_STORE_BYTES = 4 << 20;
 

@@ -51,15 +51,10 @@ final class Warmer {
   private long spentNs;
   private boolean cutShort;
 
-  Warmer(
-      Assignment assignment,
-      TrialRules rules,
-      Trial.Opener opener,
-      Load.Kind kind,
-      Watchdog watchdog) {
+  Warmer(Assignment assignment, Trial.Opener opener, Load.Kind kind, Watchdog watchdog) {
     LogSpec log = assignment.log().spec();
     this.assignment = assignment;
-    this.rules = rules;
+    this.rules = assignment.rules();
     this.byteShare =
         rules.warmsInTurns() && rules.cleans() && log.replication().isEmpty()
             ? SHARE_BEFORE_TURNS
@@ -136,13 +131,17 @@ final class Warmer {
       System.setProperty(Logs.EXPECTED_BYTES, Long.toString(which.warmUpBytes() + which.bytes()));
     }
     if (which.equals(assignment)) {
-      return LoadedLog.open(
-          which, rules, opener, usesStore(), watchdog, commits, Integer.MAX_VALUE);
+      return LoadedLog.open(which, opener, usesStore(), watchdog, commits, Integer.MAX_VALUE);
     }
     TrialRules single =
         rules.withScenario(rules.scenario().onShards(1)); // all shards run the same code
     return LoadedLog.open(
-        which, single, opener, usesStore(), watchdog, commits, ScratchLog.MAX_RECORD_BYTES);
+        which.withRules(single),
+        opener,
+        usesStore(),
+        watchdog,
+        commits,
+        ScratchLog.MAX_RECORD_BYTES);
   }
 
   private boolean usesStore() {

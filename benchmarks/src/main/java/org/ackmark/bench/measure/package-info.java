@@ -1,5 +1,5 @@
 /**
- * The measurement engine used by {@code run}, {@code load}, {@code tune} and {@code probe
+ * Measures one log inside one JVM, for {@code run}, {@code load}, {@code tune} and {@code probe
  * --variant}. It depends on neither JMH nor the commands.
  *
  * <pre>

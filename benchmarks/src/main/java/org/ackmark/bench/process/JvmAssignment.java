@@ -11,13 +11,8 @@ public final class JvmAssignment {
   private JvmAssignment() {}
 
   public static String argument(Record assignment) {
-    return argument(PROPERTY, assignment);
-  }
-
-  /** Returns the JVM argument that sets another property. */
-  public static String argument(String property, Record assignment) {
     try {
-      return "-D" + property + "=" + PlainJson.MAPPER.writeValueAsString(assignment);
+      return "-D" + PROPERTY + "=" + PlainJson.MAPPER.writeValueAsString(assignment);
     } catch (JacksonException e) {
       throw new IllegalStateException(
           "could not serialise the benchmark parameters: " + e.getMessage(), e);
@@ -26,12 +21,7 @@ public final class JvmAssignment {
 
   /** Returns the assignment of this JVM; empty if it was started by hand. */
   public static <T extends Record> Optional<T> given(Class<T> type) {
-    return given(PROPERTY, type);
-  }
-
-  /** Returns the record in another property; empty if it is not set. */
-  public static <T extends Record> Optional<T> given(String property, Class<T> type) {
-    return Optional.ofNullable(System.getProperty(property)).map(json -> parse(json, type));
+    return Optional.ofNullable(System.getProperty(PROPERTY)).map(json -> parse(json, type));
   }
 
   public static <T extends Record> T parse(String json, Class<T> type) {

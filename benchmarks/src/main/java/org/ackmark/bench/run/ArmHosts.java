@@ -10,6 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.ZipFile;
+import org.ackmark.bench.engine.ArmHost;
+import org.ackmark.bench.engine.HostMain;
+import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.Heap;
 import org.ackmark.bench.measure.WarmWorkers;
@@ -106,13 +109,13 @@ final class ArmHosts implements AutoCloseable {
   }
 
   /**
-   * Returns whether a jar has a class of this name.
+   * Returns whether a jar is a build of Ackmark, of any version.
    *
    * @throws UsageException if it is no jar
    */
-  static boolean contains(Path jar, Class<?> type) {
+  static boolean isAckmark(Path jar) {
     try (ZipFile classes = new ZipFile(jar.toFile())) {
-      return classes.getEntry(type.getName().replace('.', '/') + ".class") != null;
+      return classes.getEntry("org/ackmark/bench/cli/Ackmark.class") != null;
     } catch (IOException e) {
       throw new UsageException(jar + " can't be read as a jar: " + e.getMessage(), e);
     }
@@ -129,10 +132,10 @@ final class ArmHosts implements AutoCloseable {
   ArmHost of(PlannedObservation subject) throws IOException {
     WarmWorkers ofArm = kept.get(subject.arm());
     if (ofArm != null) {
-      return new ArmHost(ofArm.of(subject.point().id()), List.of(), null);
+      return ArmHost.of(ofArm.of(subject.point().id()));
     }
     return reuse.includes(subject.point())
-        ? new ArmHost(reused.of(reuse.jvm(subject.point())), List.of(), null)
+        ? ArmHost.of(reused.of(reuse.jvm(subject.point())))
         : hosts.get(subject.arm());
   }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.ackmark.bench.engine.HostMain;
 import org.ackmark.bench.input.UsageException;
 
 /**
@@ -13,9 +14,8 @@ import org.ackmark.bench.input.UsageException;
  * in {@code protocol.txt}, and only builds with the same number are compared.
  *
  * <p>Raise the number when you change what one build needs of the other: the names of {@link
- * HostMain}, {@code MeterProfiler} and the JMH benchmarks, the JSON of {@code Assignment} and
- * {@code TrialRules}, the worker's requests, the files that a trial leaves, or the way of taking
- * turns.
+ * HostMain}, {@code MeterProfiler} and the JMH benchmarks, the JSON of {@code Assignment}, the
+ * worker's requests, the files that a trial leaves, or the way of taking turns.
  */
 final class BuildProtocol {
   static final String FILE = "org/ackmark/bench/run/protocol.txt";

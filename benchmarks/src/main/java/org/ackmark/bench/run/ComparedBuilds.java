@@ -89,7 +89,7 @@ record ComparedBuilds(String against, String command, ThirdPartyLogOptions logs)
     if (!ThirdPartyLogOptions.plugins(List.of(place)).isEmpty()) {
       return true;
     }
-    if (!ArmHosts.contains(place, HostMain.class)) {
+    if (!ArmHosts.isAckmark(place)) {
       throw new UsageException(noLog(place.toString()));
     }
     return false;

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.store.json.JsonText;
 import org.ackmark.results.text.Columns;

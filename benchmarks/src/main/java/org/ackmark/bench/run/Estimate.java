@@ -6,6 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.ackmark.bench.engine.DiskSpeed;
+import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;

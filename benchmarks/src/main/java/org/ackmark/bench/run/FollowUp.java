@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.ackmark.bench.engine.DiskSpeed;
+import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
@@ -35,7 +37,7 @@ final class FollowUp {
   private static final long COMPILER_POLL_NS = 50_000_000;
   private static final int MAX_COMPILER_POLLS = 40;
 
-  private final ObservationRunner runner;
+  private final RunWindows windows;
   private final Rehearsal rehearsal;
   private final DiskSpeed disk;
   private final Deadline deadline;
@@ -51,12 +53,12 @@ final class FollowUp {
   record Standing(List<Tradeoff> rows, List<Tradeoff> unchecked, Answers answers) {}
 
   FollowUp(
-      ObservationRunner runner,
+      RunWindows windows,
       Rehearsal rehearsal,
       DiskSpeed disk,
       Deadline deadline,
       List<Observation> blocks) {
-    this.runner = runner;
+    this.windows = windows;
     this.rehearsal = rehearsal;
     this.disk = disk;
     this.deadline = deadline;
@@ -79,11 +81,11 @@ final class FollowUp {
   }
 
   Recording recording() {
-    return runner.recording();
+    return windows.recording();
   }
 
   Profile profile() {
-    return runner.profile();
+    return windows.profile();
   }
 
   /** Evaluates all results so far, and waits until that has left this JVM's compiler idle again. */
@@ -136,7 +138,7 @@ final class FollowUp {
 
   /** Returns about how long a window takes, with all that surrounds it. */
   double costNs(Tradeoff row, long windowNs) {
-    return new WindowCost(point(row), runner.arms().reuse(), disk).rehearsedNs((double) windowNs);
+    return new WindowCost(point(row), windows.arms().reuse(), disk).rehearsedNs((double) windowNs);
   }
 
   /** Returns a window, which may have failed or be disturbed; empty if there is no time for it. */
@@ -147,7 +149,7 @@ final class FollowUp {
     for (int attempt = 0; attempt < MAX_ATTEMPTS && hasTimeFor(costNs(row, windowNs)); attempt++) {
       rehearsal.precede(subject);
       window =
-          runner.followUp(
+          windows.followUp(
               subject, windowNs, row.nearsDiskLimit() && windowNs > profile().limits().timeNs());
       recording().throwIfStopped();
       if (window.status() == Status.FAILED) {

@@ -1,6 +1,7 @@
 package org.ackmark.bench.run;
 
 import java.util.List;
+import org.ackmark.bench.engine.DiskSpeed;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;

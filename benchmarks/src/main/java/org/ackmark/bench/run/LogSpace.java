@@ -1,6 +1,7 @@
 package org.ackmark.bench.run;
 
 import java.util.stream.Stream;
+import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Limits;

@@ -2,13 +2,18 @@ package org.ackmark.bench.run;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.load.LoadPlan;
+import org.ackmark.bench.measure.open.Arrival;
+import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Limits;
-import org.ackmark.bench.scenario.Scenario;
+import org.ackmark.bench.profile.Parameter;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.answer.ThirdPartyComparison;
+import org.ackmark.results.model.BackgroundPlace;
 import org.ackmark.results.model.ThreadKind;
 import org.ackmark.results.store.json.Redactor;
 
@@ -20,7 +25,7 @@ final class RaceLoad {
   /** The subdirectory of the comparison run that holds the load test's results. */
   static final String FOLDER = "open-load";
 
-  private static final int MAX_IN_FLIGHT = 4096;
+  private static final long MAX_IN_FLIGHT = 4096;
 
   private RaceLoad() {}
 
@@ -43,7 +48,19 @@ final class RaceLoad {
     List<LogSpec> logs =
         race.profile().logs().stream().filter(log -> peak.logs().contains(log.label())).toList();
     Limits limits = race.profile().limits();
-    return LoadPlan.on(inFolder(race.session(), results), logs)
+    Point workload =
+        new Point(
+            logs.getFirst(),
+            Benchmark.COMMIT,
+            ThreadKind.CALLBACKS,
+            Map.of(
+                Parameter.WRITERS,
+                MAX_IN_FLIGHT,
+                Parameter.RECORD_BYTES,
+                (long) peak.recordBytes()),
+            BackgroundPlace.ALONE,
+            new Point.Offer(Arrival.POISSON, 0));
+    return LoadPlan.on(inFolder(race.session(), results), workload, logs)
         .blocks(race.profile().blocks())
         .ratesPerSecond(
             percents.stream()
@@ -53,11 +70,7 @@ final class RaceLoad {
         .slo(Optional.empty())
         .windowNs(limits.timeNs())
         .warmUp(limits.warmUp())
-        .recordBytes(peak.recordBytes())
-        .threads(ThreadKind.CALLBACKS)
-        .bound(MAX_IN_FLIGHT)
         .seed(race.schedule().seed())
-        .scenario(Scenario.PLAIN)
         .build();
   }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.profile.Limits;
@@ -39,7 +40,7 @@ final class Rehearsal {
 
   private static final long BESIDE_WINDOW_NS = 500_000_000;
 
-  private final ObservationRunner runner;
+  private final RunWindows windows;
   private final Deadline deadline;
   private final JvmReuse reuse;
   private final Recording recording;
@@ -48,18 +49,18 @@ final class Rehearsal {
   private final Map<Point, Integer> coldWindows = new HashMap<>();
   private long repeatsLeft;
 
-  Rehearsal(ObservationRunner runner, Floors floors, Deadline deadline) {
+  Rehearsal(RunWindows windows, Floors floors, Deadline deadline) {
     this.deadline = deadline;
-    this.runner = runner;
-    this.reuse = runner.arms().reuse();
-    this.recording = runner.recording();
+    this.windows = windows;
+    this.reuse = windows.arms().reuse();
+    this.recording = windows.recording();
     // A run of few windows may repeat them for about as long as it rehearsed.
-    long windows = (long) runner.profile().points().size() * runner.profile().blocks();
+    long planned = (long) windows.profile().points().size() * windows.profile().blocks();
     this.repeatsLeft =
         Math.max(
-            windows / SHARE,
-            reuse.rehearsalNs() / (BESIDE_WINDOW_NS + runner.profile().limits().timeNs()));
-    runner.profile().points().stream()
+            planned / SHARE,
+            reuse.rehearsalNs() / (BESIDE_WINDOW_NS + windows.profile().limits().timeNs()));
+    windows.profile().points().stream()
         .filter(it -> floors.obstacle(it.log()).isPresent())
         .forEach(failed::add);
   }
@@ -74,10 +75,10 @@ final class Rehearsal {
     String jvm = reuse.jvm(next.point());
     while (reuse.rehearses(next.point())
         && !failed.contains(next.point())
-        && runner.arms().of(next).isFresh()
+        && windows.arms().of(next).isFresh()
         && starts.merge(jvm, 1, Integer::sum) <= MAX_STARTS) {
       run(
-          runner.profile().points().stream()
+          windows.profile().points().stream()
               .filter(
                   it -> reuse.rehearses(it) && reuse.jvm(it).equals(jvm) && !failed.contains(it))
               .toList());
@@ -91,7 +92,7 @@ final class Rehearsal {
   boolean repeats(Point point, Observation window) {
     return reuse.rehearses(point)
         && window.cold()
-        && coldWindows.merge(point, 1, Integer::sum) > runner.profile().blocks() / SHARE
+        && coldWindows.merge(point, 1, Integer::sum) > windows.profile().blocks() / SHARE
         && repeatsLeft-- > 0;
   }
 
@@ -127,7 +128,7 @@ final class Rehearsal {
       Point point = points.get(i % points.size());
       PlannedObservation subject = new PlannedObservation(0, 0, change.apply(point), null);
       recording.console().overwrite("warming up: " + subject.title());
-      TrialResult result = runner.unrecorded(subject);
+      TrialResult result = windows.unrecorded(subject);
       recording.throwIfStopped();
       if (result.failure() != null) {
         failed.add(point);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.results.judge.answer.Finalists;
 import org.ackmark.results.model.Groups;
 import org.ackmark.results.model.Observation;

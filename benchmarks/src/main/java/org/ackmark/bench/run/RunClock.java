@@ -3,6 +3,7 @@ package org.ackmark.bench.run;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.ackmark.bench.engine.DiskSpeed;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.Floors;

@@ -11,6 +11,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ackmark.bench.engine.DiskSpeed;
+import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
@@ -241,7 +243,7 @@ record RunPlan(
 
   /** Returns the estimate for a typical disk. */
   Estimate estimate() {
-    return estimate(DiskSpeed.TYPICAL, new Floors(List.of()));
+    return estimate(DiskSpeed.TYPICAL, Floors.NONE);
   }
 
   /** Returns the estimate for the whole run, without the logs that can't run on this disk. */

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.command.ThirdPartyLogOptions;
 import org.ackmark.bench.command.TypedOptions;
+import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.process.BuildTrees;
 import org.ackmark.bench.process.Checkout;

@@ -4,13 +4,21 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ackmark.bench.engine.Attempt;
+import org.ackmark.bench.engine.DiskPulse;
+import org.ackmark.bench.engine.DiskSpeed;
+import org.ackmark.bench.engine.JmhParts;
+import org.ackmark.bench.engine.PlannedObservation;
+import org.ackmark.bench.engine.Runner;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
+import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.BlockProbe;
@@ -26,10 +34,12 @@ import org.ackmark.bench.session.RunConsole;
 import org.ackmark.results.judge.answer.Finalists;
 import org.ackmark.results.judge.verdict.CountedSyncs;
 import org.ackmark.results.model.Arm;
+import org.ackmark.results.model.Metric;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.ProbePoint;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Readings;
 import org.ackmark.results.model.RunStatus;
 import org.ackmark.results.model.Status;
 import org.ackmark.results.store.StoredRun;
@@ -141,11 +151,16 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     record = new BlockRecord(recording.results().observationLog(), agenda.past());
     try (ArmHosts _ = hosts;
         JmhParts parts = new JmhParts(recording.results());
-        ObservationRunner.DiskPulse pulse = new ObservationRunner.DiskPulse(recording)) {
-      ObservationRunner runner =
-          new ObservationRunner(
-              hosts, plan.session().hosts().orElse(null), recording, parts, plan.profile(), pulse);
-      measureAll(agenda, runner, recording);
+        DiskPulse pulse = new DiskPulse(recording)) {
+      RunWindows windows =
+          new RunWindows(
+              new Runner(recording, plan.session().hosts()),
+              hosts,
+              recording,
+              parts,
+              plan.profile(),
+              pulse);
+      measureAll(agenda, windows, recording);
       parts.discard();
     }
     long written = writtenBytes.getAsLong();
@@ -162,7 +177,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
   }
 
   /** Probes the disk, announces the run, and measures its blocks and what follows them. */
-  private void measureAll(RemainingBlocks agenda, ObservationRunner runner, Recording recording)
+  private void measureAll(RemainingBlocks agenda, RunWindows windows, Recording recording)
       throws IOException, InterruptedException {
     List<List<PlannedObservation>> blocks = agenda.blocks();
     Floors floors =
@@ -175,7 +190,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     if (!isSequential()) {
       recording.console().notes().println(clock.announcement(blocks.size()));
     }
-    rehearsal = new Rehearsal(runner, floors, deadline);
+    rehearsal = new Rehearsal(windows, floors, deadline);
     if (!blocks.isEmpty()) { // before the clock of the progress line starts
       for (PlannedObservation each : blocks.getFirst()) {
         rehearsal.precede(each);
@@ -190,11 +205,11 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     measure(
         blocks,
         Math.max(plan.profile().blocks(), 1 + agenda.lastNumber()),
-        runner,
+        windows,
         progress,
         recording);
     if (plan.profile().sustains() && plan.profile().showsResults()) {
-      FollowUp followUp = new FollowUp(runner, rehearsal, disk, deadline, observations());
+      FollowUp followUp = new FollowUp(windows, rehearsal, disk, deadline, observations());
       new TiebreakRounds(followUp).measure(clock.sustainedNs());
       new SustainedRows(followUp).measure();
     }
@@ -235,7 +250,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
   private void measure(
       List<List<PlannedObservation>> blocks,
       int last,
-      ObservationRunner runner,
+      RunWindows windows,
       ProgressLine progress,
       Recording recording)
       throws IOException, InterruptedException {
@@ -265,23 +280,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
         if (!clock.allowsWindow(arms.getFirst().point())) {
           break;
         }
-        rehearsal.precede(arms.getFirst());
-        progress.begin(title(arms.getFirst(), last));
-        List<ObservationAttempt> attempts;
-        do {
-          attempts = runner.run(arms, record.before());
-          recording.throwIfStopped();
-        } while (rehearsal.repeats(
-                arms.getFirst().point(), attempts.getFirst().observation(record.before(), null))
-            && clock.allowsWindow(arms.getFirst().point()));
-        for (ObservationAttempt attempt : attempts) {
-          record.add(attempt);
-          if (isVerbose() || attempt.observation(record.before(), null).status() == Status.FAILED) {
-            progress.end(title(attempt.subject(), last), attempt.summary());
-          } else {
-            progress.endWithinBlock(title(attempt.subject(), last), attempt.summary());
-          }
-        }
+        measurePoint(arms, windows, progress, last);
         rule.measured(arms.getFirst().resultPoint(), number == firstInJvm);
       }
       hosts.endBlock();
@@ -304,6 +303,56 @@ sealed class RunSession implements Experiment permits CostAndLoss {
       }
     }
     progress.clear();
+  }
+
+  /** Measures and stores one point in each arm. An arm that can't run here is stored as skipped. */
+  private void measurePoint(
+      List<PlannedObservation> arms, RunWindows windows, ProgressLine progress, int last)
+      throws IOException, InterruptedException {
+    Floors floors = record.before();
+    rehearsal.precede(arms.getFirst());
+    progress.begin(title(arms.getFirst(), last));
+    List<PlannedObservation> able = new ArrayList<>();
+    for (PlannedObservation arm : arms) {
+      Optional<Observation> skipped = arm.skipped(floors);
+      skipped.ifPresentOrElse(it -> keep(arm, (_, _) -> it, progress, last), () -> able.add(arm));
+    }
+    if (able.isEmpty()) {
+      return;
+    }
+    List<Attempt> attempts;
+    do {
+      attempts = windows.run(able, floors);
+      windows.recording().throwIfStopped();
+    } while (rehearsal.repeats(
+            able.getFirst().point(), attempts.getFirst().observation(floors, null))
+        && clock.allowsWindow(able.getFirst().point()));
+    attempts.forEach(attempt -> keep(attempt.subject(), attempt, progress, last));
+  }
+
+  private void keep(
+      PlannedObservation subject, BlockRecord.Measured measured, ProgressLine progress, int last) {
+    record.add(measured);
+    Observation ended = measured.observation(record.before(), null);
+    String found =
+        measured instanceof Attempt attempt && ended.status() != Status.FAILED
+            ? inWords(attempt.result(), ended)
+            : (ended.status() == Status.FAILED ? "FAILED: " : "skipped: ") + ended.why();
+    if (isVerbose() || ended.status() == Status.FAILED) {
+      progress.end(title(subject, last), found);
+    } else {
+      progress.endWithinBlock(title(subject, last), found);
+    }
+  }
+
+  private static String inWords(TrialResult result, Observation ended) {
+    Readings readings = result.readings();
+    if (!readings.has(Metric.ACTIVE_NS)) {
+      return Quantities.time(ended.durationNs());
+    }
+    String rate = Quantities.rate(Math.rint(readings.perSecond(readings.operations()))) + "/s";
+    Long p99Ns = result.latency().p99Ns();
+    return p99Ns == null ? rate : rate + ", p99 " + Quantities.time(p99Ns);
   }
 
   /** Returns whether every measurement gets a line of progress, also without a terminal. */

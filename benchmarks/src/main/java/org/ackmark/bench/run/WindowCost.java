@@ -1,28 +1,16 @@
 package org.ackmark.bench.run;
 
+import org.ackmark.bench.engine.DiskSpeed;
+import org.ackmark.bench.engine.Pace;
 import org.ackmark.bench.measure.Trial;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
-import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.results.model.Quantile;
-import org.ackmark.wal.Level;
-import org.ackmark.wal.Variant;
 
-/**
- * Predicts how long the load of one point takes on a disk, and what it writes. The CPU's part is
- * that of a small virtual machine. Immutable.
- */
+/** Predicts how long a window of a run takes on a disk, and what it writes. Immutable. */
 record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
-  private static final double PUT_CPU_NS = 1_900;
-  private static final double COMMIT_CPU_NS = 700;
-  private static final double CPU_NS_PER_BYTE = 1;
-  private static final double ROUND_TRIP_NS = 40_000;
-
   /** The share of the probed bandwidth that such a store gets, between its snapshots' syncs. */
   private static final double USABLE_BANDWIDTH = 0.6;
-
-  private static final int HEADER_BYTES = 64;
-  private static final int PAGE_BYTES = 4096;
 
   /** Starting JMH, collecting garbage and settling, in a JVM that has rehearsed. */
   private static final double REHEARSED_NS = 330e6;
@@ -54,7 +42,8 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
 
   /** Returns by how much a window of this length is extended for its {@link #minOperations}. */
   double extensionNs(double windowNs) {
-    double missingNs = writes() ? minOperations(point, reuse) * operationNs() - windowNs : 0;
+    double missingNs =
+        pace().writes() ? minOperations(point, reuse) * pace().operationNs() - windowNs : 0;
     return missingNs > Trial.MAX_EXTENSION_NS ? 0 : Math.max(0, missingNs);
   }
 
@@ -62,26 +51,25 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
   double rehearsedNs(double windowNs) {
     double loadNs = warmUpNs() + windowNs + extensionNs(windowNs);
     double openingNs =
-        copies()
+        pace().copies()
             * (SYNCS_BESIDE * point.log().shards() * disk.syncNs()
                 + LogSpace.storedBytes(point) / disk.bytesPerNs());
     return REHEARSED_NS
         + openingNs
         + loadNs
-        + DRAINS * point.writers() * operationNs()
+        + DRAINS * point.writers() * pace().operationNs()
         + writeBackNs(warmUpNs())
         + writeBackNs(windowNs);
   }
 
   /** Returns what the device writes for a window and its warm-up. */
   double bytes(double windowNs) {
-    double each = recordBytes() + (syncsPerOperation() * PAGE_BYTES);
+
     double operations = operations(warmUpNs()) + operations(windowNs + extensionNs(windowNs));
-    if (point.log().options().isPresent()) {
-      each += (new LogFiles(point.log()).deviceFactor() - 1) * recordBytes(); // the zeros before it
-    }
     long filled = point.benchmark().usesStore() ? LogSpace.storedBytes(point) : 0;
-    return writes() ? copies() * (operations * each + filled) : 0;
+    return pace().writes()
+        ? pace().copies() * (operations * pace().bytesPerOperation() + filled)
+        : 0;
   }
 
   /** Returns how long a store that never syncs waits for the disk after a load of this length. */
@@ -91,8 +79,8 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
     }
     double snapshots = (double) space().recordsPerSnapshot();
     double overlapNs =
-        Math.max(0, loadNs - snapshots * cpuNs()); // the first snapshot starts the disk
-    return Math.max(0, operations(loadNs) * transferNs() - overlapNs);
+        Math.max(0, loadNs - snapshots * pace().cpuNs()); // the first snapshot starts the disk
+    return Math.max(0, operations(loadNs) * pace().transferNs() - overlapNs);
   }
 
   /**
@@ -100,8 +88,9 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
    */
   boolean outrunsDisk() {
     // The probe's time includes the copy into the page cache, which is the CPU's part.
-    double deviceNs = transferNs() - copies() * recordBytes() * CPU_NS_PER_BYTE;
-    return fillsPageCache() && deviceNs > USABLE_BANDWIDTH * cpuNs();
+    double deviceNs =
+        pace().transferNs() - pace().copies() * pace().recordBytes() * Pace.CPU_NS_PER_BYTE;
+    return fillsPageCache() && deviceNs > USABLE_BANDWIDTH * pace().cpuNs();
   }
 
   /** Returns the rate that a window of this length will show. */
@@ -111,44 +100,8 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
 
   private double operations(double loadNs) {
     return fillsPageCache()
-        ? Math.min(loadNs / cpuNs(), loadNs / transferNs() + space().roomRecords())
-        : loadNs / operationNs();
-  }
-
-  private double operationNs() {
-    double sharedSyncNs = disk.syncNs() * Math.sqrt(copies()); // replicas' syncs partly overlap
-    return syncsPerOperation() > 0
-        ? cpuNs() + transferNs() + syncsPerOperation() * sharedSyncNs
-        : Math.max(cpuNs(), transferNs());
-  }
-
-  private double syncsPerOperation() {
-    boolean each =
-        point
-            .log()
-            .options()
-            .filter(it -> it.variant().policy() == Variant.Policy.PER_COMMIT)
-            .isPresent();
-    return point.log().level() != Level.SYNCED
-        ? 0
-        : each ? 1 : (double) point.log().shards() / point.writers();
-  }
-
-  private double cpuNs() {
-    double ownNs =
-        (point.benchmark().usesStore() ? PUT_CPU_NS : COMMIT_CPU_NS)
-            + CPU_NS_PER_BYTE * point.recordBytes();
-    return Math.max(
-        point.log().replicas() * ownNs,
-        (point.log().replicas() - 1) * ROUND_TRIP_NS / point.writers());
-  }
-
-  private double transferNs() {
-    return writes() ? copies() * recordBytes() / disk.bytesPerNs() : 0;
-  }
-
-  private double recordBytes() {
-    return (double) point.recordBytes() + HEADER_BYTES;
+        ? Math.min(loadNs / pace().cpuNs(), loadNs / pace().transferNs() + space().roomRecords())
+        : loadNs / pace().operationNs();
   }
 
   private double warmUpNs() {
@@ -156,16 +109,12 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
         reuse.warmUp(point, reuse.profile().limitsOf(point), false).expectedNs(point.log(), false);
   }
 
-  private boolean writes() {
-    return point.log().hasFiles() && point.benchmark().writesLog();
-  }
-
   private boolean fillsPageCache() {
     return point.log().syncsOnlyOnRequest() && reuse.profile().limits().sustains(point);
   }
 
-  private int copies() {
-    return new LogFiles(point.log()).replicasHere();
+  private Pace pace() {
+    return new Pace(point, disk);
   }
 
   private LogSpace space() {

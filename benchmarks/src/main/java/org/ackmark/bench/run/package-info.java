@@ -7,7 +7,7 @@
  * <pre>
  *   RunSession (an Experiment) ── RunPlan (profile, schedule, estimate, third-party logs)
  *      ├── BlockProbe (measures raw disk latency before and after each round)
- *      ├── ObservationRunner ── LogFiles, JmhFork (one JVM)
+ *      ├── RunWindows, LogSpace ── the engine's Runner
  *      ├── BlockRecord ── ObservationLog (save each result, check it after the round)
  *      └── ProgressLine
  * </pre>

@@ -16,6 +16,8 @@ import org.ackmark.wal.io.FileMethod;
  * called floors because they are lower bounds on the latency of a durable commit.
  */
 public record Floors(List<ProbePoint> points) {
+  public static final Floors NONE = new Floors(List.of());
+
   public Floors {
     points = List.copyOf(points);
   }

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.load.RateObserver;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.UsualConditions;
+import org.ackmark.bench.tune.SettingTrials.Stage;
 import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.store.RunDirectory;
@@ -20,12 +22,14 @@ import org.ackmark.results.store.latency.Timing;
  */
 final class LoadTrials implements SettingTrials {
   private final RateObserver observer;
+  private final Point workload;
   private final TimeBudget budget;
   private final RunDirectory results;
   private long capacityPerSecond; // the last one measured; 0 before that
 
-  LoadTrials(RateObserver observer, TimeBudget budget, RunDirectory results) {
+  LoadTrials(RateObserver observer, Point workload, TimeBudget budget, RunDirectory results) {
     this.observer = observer;
+    this.workload = workload;
     this.budget = budget;
     this.results = results;
   }
@@ -34,7 +38,9 @@ final class LoadTrials implements SettingTrials {
   public LoadTestResult load(Candidate candidate, long ratePerSecond, Stage stage)
       throws IOException, InterruptedException {
     long windowNs = budget.windowNs(stage, ratePerSecond);
-    RateTrial trial = observer.observe(candidate.log(), ratePerSecond, capacityPerSecond, windowNs);
+    RateTrial trial =
+        observer.observe(
+            workload.onShardsOf(candidate.log()).at(ratePerSecond), capacityPerSecond, windowNs);
     LatencyHistogram histogram =
         stage == Stage.VERIFICATION ? responses(results, trial.observation().histogram()) : null;
     return LoadTestResult.of(trial, budget.requirement().slo(), histogram);
@@ -60,7 +66,7 @@ final class LoadTrials implements SettingTrials {
 
   @Override
   public long capacityPerSecond(Candidate candidate) throws IOException, InterruptedException {
-    capacityPerSecond = observer.capacity(candidate.log()).orElse(0);
+    capacityPerSecond = observer.capacity(workload.onShardsOf(candidate.log())).orElse(0);
     return capacityPerSecond;
   }
 

@@ -131,7 +131,10 @@ final class LossCheck {
 
   private MeasuredLoad load(LogSpec log) {
     return new MeasuredLoad(
-        log.provider().isPresent(), plan.threads(), plan.writers(), plan.recordBytes());
+        log.provider().isPresent(),
+        plan.workload().threadKind(),
+        plan.workload().writers(),
+        plan.recordBytes());
   }
 
   private Losses recorded(List<LogSpec> logs) {

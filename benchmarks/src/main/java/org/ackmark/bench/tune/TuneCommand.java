@@ -20,7 +20,6 @@ import org.ackmark.bench.command.Within;
 import org.ackmark.bench.command.WorkloadOption;
 import org.ackmark.bench.crash.KnownFlawsOption;
 import org.ackmark.bench.input.UsageException;
-import org.ackmark.bench.load.LoadSubjects;
 import org.ackmark.bench.objective.CrashKind;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
@@ -28,6 +27,7 @@ import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.IdleChanges;
 import org.ackmark.bench.profile.KnobValues;
+import org.ackmark.bench.profile.LoadSubjects;
 import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.Logs;
@@ -199,16 +199,12 @@ public final class TuneCommand extends RecordingCommand {
             session(replicas.source(), doctor).withSecondDirectory(traffic.secondDirectory()),
             requirement,
             budget,
-            traffic.meanRecordBytes(),
-            traffic.threads,
-            traffic.writers(),
+            traffic.workload(),
             Optional.ofNullable(current)
                 .map(text -> OptionValues.read("--current", text, this::setting)),
             own,
             ChosenVariants.named(variants, own),
             seed().orElseGet(SessionOptions::newSeed),
-            traffic.scenario(),
-            traffic.store,
             crashes.results(),
             flaws.read(typed(), own),
             fixed,

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.ackmark.bench.engine.DiskSpeed;
+import org.ackmark.bench.engine.Pace;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.LoadPlan;
@@ -14,13 +16,12 @@ import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.profile.Change;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.replicas.MeasuredRoutes;
-import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.Sharding;
 import org.ackmark.results.judge.crash.CrashResult;
 import org.ackmark.results.model.Quantities;
-import org.ackmark.results.model.ThreadKind;
 import org.ackmark.results.store.json.JsonText;
 import org.ackmark.results.text.Wrapping;
 import org.ackmark.wal.WalOptions;
@@ -30,7 +31,7 @@ import org.ackmark.wal.spi.LogProvider;
  * The inputs and time budget of an {@code ackmark tune} run, fixed before the disk is measured.
  * Immutable.
  *
- * @param writers largest number of records in flight
+ * @param workload the open loop that each setting runs; its log is a placeholder
  * @param inUse the log configuration that the user currently runs; empty if the user did not
  *     specify it
  * @param seed the random seed for the send times of the records
@@ -39,15 +40,11 @@ record TunePlan(
     SessionOptions session,
     Requirement requirement,
     long budgetNs,
-    int recordBytes,
-    ThreadKind threads,
-    int writers,
+    Point workload,
     Optional<WalOptions> inUse,
     List<LogProvider> foreign,
     ChosenVariants chosen,
     long seed,
-    Scenario scenario,
-    boolean store,
     List<CrashResult> crashes,
     Set<String> knownFlaws,
     List<Change> fixed,
@@ -94,7 +91,7 @@ record TunePlan(
     return chosen.among(
         Candidates.of(
             requirement,
-            new Candidates.Facts(0, null, writers).fixing(fixed, shardings),
+            new Candidates.Facts(0, null, workload.writers()).fixing(fixed, shardings),
             inUse,
             foreign));
   }
@@ -107,28 +104,46 @@ record TunePlan(
         Candidates.of(requirement.with(routes), facts.fixing(fixed, shardings), inUse, foreign));
   }
 
+  int recordBytes() {
+    return Math.toIntExact(workload.recordBytes());
+  }
+
+  boolean store() {
+    return workload.benchmark().usesStore();
+  }
+
+  /** Returns about how many bytes a fast disk writes if the search takes all its time. */
+  private long likelyBytes() {
+    return (long)
+        candidates().tried().stream()
+            .map(it -> new Pace(workload.onShardsOf(it.log()), DiskSpeed.TYPICAL))
+            .mapToDouble(pace ->
+                pace.bytes(
+                    (double)
+                        requirement.ratePerSecond().orElse((long) (pace.capacityPerSecond() / 2)),
+                    (double) budgetNs))
+            .average()
+            .orElseThrow();
+  }
+
   boolean hasAlternatives() {
     return shardings.size() > 1
         || requirement.replicas().filter(it -> !it.alternatives().isEmpty()).isPresent();
   }
 
   TimeBudget budget() {
-    return new TimeBudget(requirement, budgetNs, scenario);
+    return new TimeBudget(requirement, budgetNs, workload.scenario());
   }
 
   LoadPlan loads() {
-    return LoadPlan.on(session, candidates().tried().stream().map(Candidate::log).toList())
+    return LoadPlan.on(
+            session, workload, candidates().tried().stream().map(Candidate::log).toList())
         .ratesPerSecond(requirement.ratePerSecond().stream().boxed().toList())
         .slo(requirement.slo())
         .windowNs(budget().blockWindowNs())
         .warmUp(WarmUp.AUTO)
-        .recordBytes(recordBytes)
-        .threads(threads)
-        .bound(writers)
         .seed(seed)
         .cleansAll(true)
-        .scenario(scenario)
-        .store(store)
         .build();
   }
 
@@ -147,10 +162,10 @@ record TunePlan(
       }
     }
     tree.put("budgetNs", budgetNs);
-    tree.put("recordBytes", recordBytes);
+    tree.put("recordBytes", recordBytes());
     tree.putAll(loads().parameters());
-    tree.put("threads", threads.label());
-    tree.put("writers", writers);
+    tree.put("threads", workload.threadKind().label());
+    tree.put("writers", workload.writers());
     if (!loads().shards().isEmpty()) {
       tree.put("shards", loads().shards());
     }
@@ -187,8 +202,10 @@ record TunePlan(
                     Quantities.duration(budgetNs)),
             COLUMNS,
             INDENT));
+    lines.add(
+        "on a fast disk about %s written in that time".formatted(Quantities.size(likelyBytes())));
     loads().needsInWords().ifPresent(lines::add);
-    if (!foreign.isEmpty() && !store) {
+    if (!foreign.isEmpty() && !store()) {
       lines.add("plus a minute or two for each crash test that a setting of yours still needs");
     }
     loads()
@@ -218,6 +235,7 @@ record TunePlan(
     Map<String, Object> tree = tree();
     tree.put("seed", seed);
     tree.put("timeNs", budgetNs);
+    tree.put("likelyBytes", likelyBytes());
     return JsonText.pretty(tree);
   }
 }

@@ -15,6 +15,7 @@ import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.measure.StoreKeys;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.process.DirectoryTrees;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.TunedFile;
 import org.ackmark.bench.replicas.MeasuredRoutes;
 import org.ackmark.bench.scenario.BackgroundIo;
@@ -82,7 +83,7 @@ final class TuneSession extends RateExperiment {
   public ExperimentEnd measure(Recording recording) throws IOException, InterruptedException {
     requireDurableSyncs(plan.requirement(), recording.results().findings());
     ProgressLine progress = new ProgressLine(recording.console(), 0, plan.budgetNs());
-    try (RateObserver _ = start(recording, progress)) {
+    try (RateObserver _ = start(recording, progress, it -> it.log().label())) {
       Candidates candidates =
           plan.candidates(facts(recording), MeasuredRoutes.read(recording.results()));
       if (candidates.tried().isEmpty()) { // by the recovery time
@@ -94,7 +95,7 @@ final class TuneSession extends RateExperiment {
       LossCheck losses = new LossCheck(recording, plan);
       TimedTrials trials =
           new TimedTrials(
-              new LoadTrials(observer, budget, recording.results()),
+              new LoadTrials(observer, plan.workload(), budget, recording.results()),
               budget,
               () -> uptimeNs() - losses.thirdPartyNs());
       Optional<SyncFloor> floor =
@@ -160,22 +161,22 @@ final class TuneSession extends RateExperiment {
   /** Measures a setting alone and beside the background I/O, if there is any, and returns notes. */
   private List<String> compareBackground(Finalist best, TimedTrials trials)
       throws IOException, InterruptedException {
-    Optional<BackgroundIo> io = plan.scenario().running();
+    Optional<BackgroundIo> io = plan.workload().scenario().running();
     if (io.isEmpty()) {
       return List.of();
     }
     String tested =
         "Settings were tested with background I/O (%s; %s)."
-            .formatted(io.get(), plan.scenario().place().words());
+            .formatted(io.get(), plan.workload().scenario().place().words());
     if (plan.budget().comparisonNs() == 0) {
       return List.of(
           tested + " With a longer --time, tune also shows whether a separate disk pays.");
     }
     long windowNs = plan.budget().windowNs(SettingTrials.Stage.VERIFICATION, best.ratePerSecond());
+    Point point = plan.workload().onShardsOf(best.candidate().log()).at(best.ratePerSecond());
     for (int block = 0; block < SeparateDisk.MIN_BLOCKS; block++) {
       int number = block;
-      trials.atLast(() ->
-          observer.compare(best.candidate().log(), number, best.ratePerSecond(), 0, windowNs));
+      trials.atLast(() -> observer.compare(point, number, 0, windowNs));
     }
     return List.of(tested);
   }
@@ -242,7 +243,7 @@ final class TuneSession extends RateExperiment {
     return new Candidates.Facts(
         floors.meanNs(ProbeMethod.FDATASYNC, GROUP_BYTES).orElse(0),
         floors.directRefused(),
-        plan.writers(),
+        plan.workload().writers(),
         recovery(recording),
         IN_PLACE.contains(recording.environment().targets().getFirst().fileSystem()));
   }

@@ -40,9 +40,11 @@ public class ArchitectureTest {
           "replicas",
           "subject",
           "measure",
+          "jmh",
           "objective",
           "profile",
           "session",
+          "engine",
           "command");
 
   /** Each feature may use the base, and the features beside it here. */
@@ -52,12 +54,11 @@ public class ArchitectureTest {
           entry("crash", Set.of("dump")),
           entry("dump", Set.of()),
           entry("floor", Set.of()),
-          entry("jmh", Set.of()),
           entry("job", Set.of("analysis")),
           entry("load", Set.of()),
           entry("packing", Set.of()),
           entry("quorum", Set.of("run")),
-          entry("run", Set.of("jmh", "load", "crash", "analysis")),
+          entry("run", Set.of("load", "crash", "analysis")),
           entry("systems", Set.of("crash")),
           entry("tune", Set.of("load", "crash")),
           entry("watch", Set.of()));

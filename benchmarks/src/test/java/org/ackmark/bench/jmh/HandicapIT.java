@@ -11,8 +11,6 @@ import java.util.stream.Stream;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.ClosedLoop;
 import org.ackmark.bench.measure.Trial;
-import org.ackmark.bench.measure.TrialRules;
-import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.bench.subject.CopiedByte;
 import org.ackmark.bench.subject.Handicap;
@@ -31,9 +29,7 @@ class HandicapIT {
         "ackmark.assignment",
         PlainJson.MAPPER.writeValueAsString(
             Assignment.byHand(variant, "none", directory, 64, 1, 1, 0, 0)));
-    System.setProperty(
-        TrialRules.PROPERTY,
-        PlainJson.MAPPER.writeValueAsString(TrialRules.of(WarmUp.NONE, false)));
+
     HarnessState state = new HarnessState();
     state.openTrial(null, null, new ClosedLoop(ThreadKind.PLATFORM, 1, "store-put"));
     try (Trial trial = state.trial()) {

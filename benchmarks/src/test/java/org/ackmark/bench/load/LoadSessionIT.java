@@ -11,16 +11,21 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.bench.engine.LoadMain;
+import org.ackmark.bench.engine.LoadResult;
 import org.ackmark.bench.measure.Assignment;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.Worker;
+import org.ackmark.bench.measure.open.Arrival;
+import org.ackmark.bench.measure.open.OpenLoad;
 import org.ackmark.bench.objective.SloParser;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.profile.Change;
+import org.ackmark.bench.profile.LoadSubjects;
+import org.ackmark.bench.profile.Parameter;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.run.DiskFolder;
-import org.ackmark.bench.scenario.Scenario;
-import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.RecordedSession;
 import org.ackmark.bench.session.RecordedSession.Recorded;
 import org.ackmark.bench.session.RunConsole;
@@ -160,9 +165,7 @@ class LoadSessionIT {
       LoadResult result =
           failed(MeasuredLog.of(plan.subjects().getFirst(), file, 1000, null, null, "broken"));
       assertTrue(result.failure().contains("file"), result.failure());
-      LoadMetrics metrics =
-          new LoadMetrics(plan, plan.subjects().getFirst(), 500, 0, 0, Instant.now(), result);
-      Observation observation = metrics.observation(new Floors(List.of()), null);
+      Observation observation = OpenLoops.observed(plan, plan.rows().getFirst().at(500), 0, result);
       assertEquals(Status.FAILED, observation.status());
       assertEquals(result.failure(), observation.reason());
     }
@@ -173,9 +176,9 @@ class LoadSessionIT {
         new OpenLoad.Offer(ThreadKind.CALLBACKS, 8, Arrival.CONSTANT, 100, 1, null);
     LoadMain.Request request =
         new LoadMain.Request(
-            Assignment.ofCommits(log, 8),
-            TrialRules.of(WarmUp.NONE, true),
+            Assignment.ofCommits(log, 8).withRules(TrialRules.of(WarmUp.NONE, true)),
             offer,
+            /* puts= */ false,
             100 * MS,
             0,
             /* newFiles= */ false,
@@ -216,9 +219,10 @@ class LoadSessionIT {
       Path out = folder.path().resolve("out");
       LoadPlan plan =
           plan(data, out, List.of("buffered"), List.of(RATE), null)
-              .withSmallerRecordBytes(List.of(100))
               .withWindowNs(200 * MS)
               .withBlocks(2);
+      Point row = plan.rows().getFirst();
+      plan = plan.withRows(List.of(row.with(Parameter.RECORD_BYTES, 100), row));
       List<Observation> kept = run(plan).observations().subList(0, 3);
       RunDirectory results = RunDirectory.reopen(out, Redactor.none());
       results.write(results.run().ended(RunStatus.INTERRUPTED, "stopped", Instant.now()));
@@ -275,25 +279,7 @@ class LoadSessionIT {
   private static LoadPlan resumed(LoadPlan plan, Path data, Path out) {
     SessionOptions session =
         SessionOptions.in(data).withResume(Optional.of(out)).withAllowBusy(true);
-    return new LoadPlan(
-        session,
-        plan.subjects(),
-        plan.overrides(),
-        plan.arrival(),
-        plan.ratesPerSecond(),
-        plan.slo(),
-        plan.windowNs(),
-        /* lengthens= */ false,
-        plan.warmUp(),
-        plan.recordBytes(),
-        plan.threads(),
-        plan.bound(),
-        plan.seed(),
-        /* cleansAll= */ true,
-        Scenario.PLAIN,
-        /* store= */ false,
-        plan.blocks(),
-        plan.smallerRecordBytes());
+    return plan.withSession(session);
   }
 
   @Test
@@ -330,28 +316,25 @@ class LoadSessionIT {
             .withOut(Optional.of(out))
             .withAllowBusy(true)
             .withCommand(List.of("load")),
-        LoadSubjects.named(
-            variants,
-            Change.parse(List.of("log.segmentBytes=1MiB")),
-            Change.parse(replication),
-            List.of(),
-            Optional.empty()),
+        OpenLoops.rows(
+            LoadSubjects.named(
+                variants,
+                Change.parse(List.of("log.segmentBytes=1MiB")),
+                Change.parse(replication),
+                List.of(),
+                Optional.empty()),
+            Arrival.POISSON,
+            64,
+            1000),
         List.of("log.segmentBytes=1MiB"),
-        Arrival.POISSON,
         rates,
         Optional.ofNullable(slo),
         WINDOW_NS,
         /* lengthens= */ false,
         WarmUp.fixed(100 * MS),
-        1000,
-        ThreadKind.CALLBACKS,
-        64,
         1,
         /* cleansAll= */ true,
-        Scenario.PLAIN,
-        /* store= */ false,
-        /* blocks= */ 1,
-        List.of());
+        /* blocks= */ 1);
   }
 
   private static LoadOutcome run(

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -15,16 +14,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ackmark.bench.engine.LoadEvidence;
+import org.ackmark.bench.engine.LoadMetrics;
+import org.ackmark.bench.engine.LoadResult;
+import org.ackmark.bench.engine.WatchedDisk;
 import org.ackmark.bench.machine.limit.Samples;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmUpStats;
+import org.ackmark.bench.measure.open.Arrival;
 import org.ackmark.bench.objective.SloParser;
-import org.ackmark.bench.scenario.Scenario;
-import org.ackmark.bench.session.Floors;
+import org.ackmark.bench.profile.LoadSubjects;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.session.UsualConditions;
-import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.judge.tradeoff.LossEvidence;
 import org.ackmark.results.model.Breakdown;
@@ -37,7 +39,6 @@ import org.ackmark.results.model.Readings;
 import org.ackmark.results.model.RunStatus;
 import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Status;
-import org.ackmark.results.model.ThreadKind;
 import org.ackmark.results.show.table.LoadText;
 import org.ackmark.results.show.table.TrialLine;
 import org.ackmark.results.text.TableStyle;
@@ -77,23 +78,20 @@ class LoadTextTest {
   private static LoadPlan plan(Optional<Slo> slo, List<Long> ratesPerSecond) {
     return new LoadPlan(
         SessionOptions.in(Path.of("data")),
-        LoadSubjects.named(List.of("group"), List.of(), List.of(), List.of(), Optional.empty()),
+        OpenLoops.rows(
+            LoadSubjects.named(List.of("group"), List.of(), List.of(), List.of(), Optional.empty()),
+            Arrival.POISSON,
+            4096,
+            1024),
         List.of(),
-        Arrival.POISSON,
         ratesPerSecond,
         slo,
         5_000_000_000L,
         /* lengthens= */ false,
         WarmUp.fixed(0),
-        1024,
-        ThreadKind.CALLBACKS,
-        4096,
         1,
         /* cleansAll= */ true,
-        Scenario.PLAIN,
-        /* store= */ false,
-        /* blocks= */ 1,
-        List.of());
+        /* blocks= */ 1);
   }
 
   private RateTrial trial(long rate, long acknowledged, Latency response, List<Double> perSecond) {
@@ -122,9 +120,8 @@ class LoadTextTest {
             perSecond,
             counts,
             evidence(response));
-    LogSpec group = plan.subjects().getFirst();
-    LoadMetrics metrics = new LoadMetrics(plan, group, rate, 0, 0, Instant.ofEpochMilli(0), result);
-    return new RateTrial(metrics.observation(new Floors(List.of()), null), false);
+    return new RateTrial(
+        OpenLoops.observed(plan, plan.rows().getFirst().at(rate), 0, result), false);
   }
 
   @Test
@@ -216,8 +213,11 @@ class LoadTextTest {
     LoadPlan longer = plan(Optional.of(SloParser.parse("p99.9<2ms")), List.of(100L));
 
     assertEquals(30_000_000_000L, longer.windowNs(100));
-    assertEquals(25_000_000_000L, longer.timeNs() - usual.timeNs());
-    assertEquals(6 * usual.maxBytes().orElseThrow(), longer.maxBytes().orElseThrow());
+    assertEquals(
+        25_000_000_000L, new LoadEstimate(longer).timeNs() - new LoadEstimate(usual).timeNs());
+    assertEquals(
+        6 * new LoadEstimate(usual).maxBytes().orElseThrow(),
+        new LoadEstimate(longer).maxBytes().orElseThrow());
   }
 
   @Test

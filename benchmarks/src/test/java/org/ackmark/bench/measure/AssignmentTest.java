@@ -40,7 +40,9 @@ class AssignmentTest {
     for (LogSpec log : logs) {
       MeasuredLog measured =
           MeasuredLog.of(log, Path.of("/data"), 1024, null, Path.of("/run"), "histogram");
-      Assignment ours = new Assignment(log.name(), measured, 8, 1, 2, 3, 4, 5, 6, "turns");
+      Assignment ours =
+          new Assignment(
+              log.name(), measured, 8, 1, 2, 3, 4, 5, 6, "turns", TrialRules.of(WarmUp.AUTO, true));
       String json = JvmAssignment.argument(ours).split("=", 2)[1];
       LogSpec read = JvmAssignment.parse(json, Assignment.class).log().spec();
       assertEquals(log.label(), read.label());

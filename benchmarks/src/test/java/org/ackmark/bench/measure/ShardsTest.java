@@ -46,10 +46,11 @@ class ShardsTest {
         new Scenario(
             SizeMix.parse("100B:1,200B:1", SizeMix.OF_RECORDS), null, null, BackgroundPlace.ALONE);
     return Trial.open(
-        Assignment.ofPuts(MeasuredLog.of(log, folder, 150, null, null, null), loop.writers()),
-        TrialRules.of(WarmUp.NONE, true)
-            .withScenario(mixed.onShards(3))
-            .withStuckAfterNs(TimeUnit.DAYS.toNanos(1)),
+        Assignment.ofPuts(MeasuredLog.of(log, folder, 150, null, null, null), loop.writers())
+            .withRules(
+                TrialRules.of(WarmUp.NONE, true)
+                    .withScenario(mixed.onShards(3))
+                    .withStuckAfterNs(TimeUnit.DAYS.toNanos(1))),
         each -> OpenedLog.of(each, disks, !loop.work().equals("commit")),
         loop);
   }

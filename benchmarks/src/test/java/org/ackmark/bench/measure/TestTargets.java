@@ -9,11 +9,6 @@ public final class TestTargets {
 
   /** Returns a target for a log that the caller has opened, and that is never cleaned. */
   public static Target of(Assignment assignment, Wal log) {
-    return new Target(
-        assignment,
-        Shard.ONLY,
-        new OpenedLog(log, null, null, log::counters),
-        TrialRules.of(WarmUp.NONE, false),
-        null);
+    return new Target(assignment, Shard.ONLY, new OpenedLog(log, null, null, log::counters), null);
   }
 }

@@ -128,8 +128,8 @@ class TrialIT {
       throws Exception {
     LogSpec spec = LogSpec.of(WalOptions.of(variant).withSegmentBytes(SEGMENT_BYTES));
     return Trial.open(
-        Assignment.ofCommits(MeasuredLog.of(spec, directory, 1024, null, null, null), writers),
-        rules,
+        Assignment.ofCommits(MeasuredLog.of(spec, directory, 1024, null, null, null), writers)
+            .withRules(rules),
         log -> OpenedLog.log(log, disks),
         new ClosedLoop(kind, writers, ClosedLoop.COMMIT));
   }

@@ -73,7 +73,17 @@ class UsageMeterTest {
     MeasuredLog log =
         new MeasuredLog(WalOptions.of(variant), null, "data", 1024, null, null, null, null);
     return new Assignment(
-        variant.label(), log, 1, backgroundBytesPerSecond, 0, 0, 0, 16 << 20, 64 << 20, turns);
+        variant.label(),
+        log,
+        1,
+        backgroundBytesPerSecond,
+        0,
+        0,
+        0,
+        16 << 20,
+        64 << 20,
+        turns,
+        TrialRules.of(WarmUp.NONE, false));
   }
 
   private UsageMeter meter(UsageMeter.WriteBack writeBack) {

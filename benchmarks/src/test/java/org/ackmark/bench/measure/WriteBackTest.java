@@ -48,7 +48,8 @@ class WriteBackTest {
             path -> disks.computeIfAbsent(path, _ -> new SimDisk("disk")),
             StoreOptions.BOUNDED);
     TrialRules rules = TrialRules.of(WarmUp.NONE, false).withPaysWriteBack(pays).withRoomRecords(1);
-    try (Target target = new Target(Assignment.ofPuts(log, 1), Shard.ONLY, opened, rules, null)) {
+    try (Target target =
+        new Target(Assignment.ofPuts(log, 1).withRules(rules), Shard.ONLY, opened, null)) {
       target.write(ByteBuffer.allocate(8));
       assertFalse(target.isFull());
       target.write(ByteBuffer.allocate(8));

@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.bench.engine.ClosedLoopBottleneck;
+import org.ackmark.bench.engine.ObservationAttempt;
+import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.machine.WriteCaps;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.profile.Profile;
@@ -25,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BlockRecordTest {
-  private static final Floors FLOORS = new Floors(List.of());
+  private static final Floors FLOORS = Floors.NONE;
   private static final long USUAL_NS = 200_000;
 
   @TempDir Path directory;
@@ -80,17 +83,13 @@ class BlockRecordTest {
             Metric.SYNCS, syncs ? 5_000.0 : 0,
             Metric.WRITTEN_BYTES, 5e6);
     return new ObservationAttempt(
-            subject,
-            subject.log(),
-            Instant.EPOCH,
-            null,
-            new TrialResult(
-                null, new Readings(metrics), Latency.none(), null, List.of(), Breakdown.NONE),
-            null,
-            null,
-            new ClosedLoopBottleneck(2, null, new WriteCaps(null, null), false))
-        .between(
-            syncs ? Long.valueOf(disturbed ? 10 * USUAL_NS : USUAL_NS) : null,
-            syncs ? Long.valueOf(USUAL_NS) : null);
+        subject,
+        subject.log(),
+        Instant.EPOCH,
+        new TrialResult(
+            null, new Readings(metrics), Latency.none(), null, List.of(), Breakdown.NONE),
+        syncs ? Long.valueOf(disturbed ? 10 * USUAL_NS : USUAL_NS) : null,
+        syncs ? Long.valueOf(USUAL_NS) : null,
+        new ClosedLoopBottleneck(2, null, new WriteCaps(null, null), false));
   }
 }

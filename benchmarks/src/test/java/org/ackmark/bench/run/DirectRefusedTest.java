@@ -3,6 +3,8 @@ package org.ackmark.bench.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Optional;
+import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.Floors;
@@ -19,9 +21,8 @@ class DirectRefusedTest {
     Profile profile = ProfileReader.read("smoke").onlyVariants(List.of("group-direct"));
     PlannedObservation subject = new PlannedObservation(0, 0, profile.points().getFirst(), null);
     Floors floors = new Floors(List.of(ProbePoint.skipped("direct-dsync", 4096, 1, REASON)));
-    ObservationRunner runner = new ObservationRunner(null, null, null, null, profile, null);
-    Observation observation =
-        runner.run(List.of(subject), floors).getFirst().observation(floors, null);
+    Observation observation = subject.skipped(floors).orElseThrow();
+    assertEquals(Optional.empty(), subject.skipped(Floors.NONE));
     assertEquals(Status.SKIPPED, observation.status());
     assertEquals(REASON, observation.skipped());
   }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.ackmark.bench.engine.DiskSpeed;
 import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.measure.SampleCosts;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.results.judge.answer.Finalists;

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.wal.Guarantee;

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.ackmark.bench.load.LoadPlan;
+import org.ackmark.bench.load.OpenLoops;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
@@ -48,7 +49,7 @@ class RaceLoadTest {
   void shouldNotCleanALogThatGrowsInTheRace() {
     LoadPlan load = load();
 
-    assertEquals(List.of(false, true), load.subjects().stream().map(load::grows).toList());
+    assertEquals(List.of(false, true), OpenLoops.grow(load));
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.cli.Invocation;
+import org.ackmark.bench.engine.DiskSpeed;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.Point;
@@ -124,7 +125,7 @@ class TradeoffsPlanTest {
 
   @Test
   void shouldAnnounceMoreTimeAndFewerBytesForASlowDisk() {
-    Estimate slow = plan().estimate(new DiskSpeed(5_000_000, 0.05), new Floors(List.of()));
+    Estimate slow = plan().estimate(new DiskSpeed(5_000_000, 0.05), Floors.NONE);
 
     assertTrue(plan().estimate().timeNs() < Duration.ofMinutes(5).toNanos());
     assertTrue(slow.timeNs() > 1.3 * plan().estimate().timeNs());
@@ -135,8 +136,7 @@ class TradeoffsPlanTest {
   void shouldCorrectTheAnnouncedBytesOnlyIfTheFirstBlockIsFarFromThePlan() {
     RunPlan plan = plan();
     RunClock clock =
-        new RunClock(
-            plan, RunClock.deadline(plan, () -> 0), DiskSpeed.TYPICAL, new Floors(List.of()));
+        new RunClock(plan, RunClock.deadline(plan, () -> 0), DiskSpeed.TYPICAL, Floors.NONE);
     long announced = plan.estimate().likelyBytes();
     assertTrue(clock.announcement(8).endsWith(Quantities.size(announced)));
     List<Point> block = plan.profile().points();
@@ -170,8 +170,7 @@ class TradeoffsPlanTest {
   private static int blocksOf(Duration each, RunPlan plan) {
     AtomicLong nowNs = new AtomicLong();
     RunClock clock =
-        new RunClock(
-            plan, RunClock.deadline(plan, nowNs::get), DiskSpeed.TYPICAL, new Floors(List.of()));
+        new RunClock(plan, RunClock.deadline(plan, nowNs::get), DiskSpeed.TYPICAL, Floors.NONE);
     int done = 0;
     while (done < plan.profile().blocks() && clock.allowsBlock(done)) {
       nowNs.addAndGet(each.toNanos());
@@ -184,7 +183,7 @@ class TradeoffsPlanTest {
   void shouldRefuseADeadlineThatThisDiskCannotMeet() {
     RunPlan limited = new TimeLimit(Duration.ofMinutes(4).toNanos()).fitWindows(plan());
     Deadline deadline = RunClock.deadline(limited, () -> 0);
-    Floors floors = new Floors(List.of());
+    Floors floors = Floors.NONE;
 
     assertTrue(
         new RunClock(limited, deadline, new DiskSpeed(1e6, 0.1), floors)

@@ -70,7 +70,7 @@ class RecordedSessionIT {
       assertTrue(Files.isDirectory(recording.folder("work")));
       BlockRecord record =
           new BlockRecord(recording.results().observationLog(), recording.observed());
-      record.begin(new Floors(List.of()));
+      record.begin(Floors.NONE);
       while (record.size() < OBSERVATIONS) {
         if (record.size() == failsAfter) {
           throw new IOException("the disk is gone");
@@ -133,7 +133,7 @@ class RecordedSessionIT {
     RunDirectory results = RunDirectory.createAt(out, Redactor.none());
     Files.writeString(out.resolve(RunDirectory.OBSERVATIONS), "{\"benchmark\":\"com");
     BlockRecord record = new BlockRecord(results.observationLog(), List.of());
-    record.begin(new Floors(List.of()));
+    record.begin(Floors.NONE);
     record.add((before, after) -> Counting.observation(0));
     assertEquals(1, results.completeObservations().size());
   }
