@@ -7,9 +7,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.ackmark.bench.crash.simulated.ReplicaCutLab;
-import org.ackmark.bench.crash.simulated.ReplicaCutLab.Case;
-import org.ackmark.bench.crash.simulated.StoreCrashLab;
+import org.ackmark.bench.crash.simulated.ReplicaLab;
+import org.ackmark.bench.crash.simulated.ReplicaLab.Case;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.Recording;
@@ -17,7 +16,6 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.crash.ReplicaLoss;
 import org.ackmark.results.judge.crash.ReplicaLoss.Fate;
 import org.ackmark.results.judge.crash.ReplicaLosses;
-import org.ackmark.results.judge.crash.StoreLoss;
 import org.ackmark.results.model.Zoning;
 
 /**
@@ -40,10 +38,10 @@ record ReplicaPowerCuts(List<Case> cases, List<LogSpec> stores, long casesNs) {
     List<LogSpec> logs =
         plan.profile().points().stream()
             .map(Point::log)
-            .filter(ReplicaCutLab::covers)
+            .filter(ReplicaLab::covers)
             .distinct()
             .toList();
-    // Only the store's lab tests a limit in time.
+    // Only the crashes of a store test a limit in time.
     Stream<LogSpec> alone =
         plan.profile().points().stream()
             .filter(point -> point.benchmark().usesStore() || point.log().lossWindow().isLimited())
@@ -58,7 +56,7 @@ record ReplicaPowerCuts(List<Case> cases, List<LogSpec> stores, long casesNs) {
 
   /** Returns about how long the simulation takes. */
   long timeNs() {
-    return casesNs + StoreCrashLab.estimateNs(stores);
+    return casesNs + ReplicaLab.estimateNs(stores);
   }
 
   private static Stream<Case> cases(LogSpec placed) {
@@ -81,13 +79,13 @@ record ReplicaPowerCuts(List<Case> cases, List<LogSpec> stores, long casesNs) {
       return;
     }
     recording.throwIfStopped();
-    long seed = recording.run().seed();
+    ReplicaLab lab = new ReplicaLab(recording.run().seed());
     recording.console().progress("simulating crashes of stores");
-    List<StoreLoss> ofStores = new StoreCrashLab(seed).measure(stores);
+    List<ReplicaLoss> ofStores = lab.stores(stores);
     List<ReplicaLoss> rows = List.of();
     if (!cases.isEmpty()) {
       recording.console().progress("simulating power cuts on replicas");
-      rows = new ReplicaCutLab(seed, casesNs).measure(cases).rows();
+      rows = lab.logs(cases, casesNs);
     }
     new ReplicaLosses(rows, ofStores).write(recording.results());
   }

@@ -14,8 +14,8 @@ import org.ackmark.results.judge.crash.CrashRow;
 import org.ackmark.results.judge.crash.LossLabels;
 import org.ackmark.results.judge.crash.Losses;
 import org.ackmark.results.judge.crash.MeasuredLoad;
-import org.ackmark.results.judge.crash.StoreLoss;
-import org.ackmark.results.judge.crash.StoreLoss.Failure;
+import org.ackmark.results.judge.crash.ReplicaLoss;
+import org.ackmark.results.judge.crash.ReplicaLoss.Failure;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.model.ThreadKind;
 
@@ -26,7 +26,7 @@ import org.ackmark.results.model.ThreadKind;
  * @param stores the tests of stores; null if bare logs are tuned
  * @param loads how the load tests drive each log
  */
-record CrashTests(Losses logs, List<StoreLoss> stores, Function<LogSpec, MeasuredLoad> loads) {
+record CrashTests(Losses logs, List<ReplicaLoss> stores, Function<LogSpec, MeasuredLoad> loads) {
   static final CrashTests NONE =
       new CrashTests(
           Losses.unknown(), null, _ -> new MeasuredLoad(false, ThreadKind.CALLBACKS, 1, 0));
@@ -36,7 +36,7 @@ record CrashTests(Losses logs, List<StoreLoss> stores, Function<LogSpec, Measure
     return logs.broken(candidate.log().name())
         .map(CrashRow::reason)
         .or(() ->
-            ofStore(candidate).filter(StoreLoss::broken).map(StoreLoss::violation).findFirst());
+            ofStore(candidate).filter(ReplicaLoss::broken).map(ReplicaLoss::violation).findFirst());
   }
 
   /** Returns the test that a recommendation still needs; empty if it needs none. */
@@ -74,7 +74,7 @@ record CrashTests(Losses logs, List<StoreLoss> stores, Function<LogSpec, Measure
   String inWords(Candidate candidate, CrashKind crash) {
     if (candidate.hasUnsyncedReplicas()) {
       return confirmation(candidate, crash)
-          .filter(_ -> ofStore(candidate).anyMatch(StoreLoss::bounded))
+          .filter(_ -> ofStore(candidate).anyMatch(ReplicaLoss::bounded))
           .orElse("guaranteed by replicas that do not sync");
     }
     return logs.under(loads.apply(candidate.log()))
@@ -102,13 +102,12 @@ record CrashTests(Losses logs, List<StoreLoss> stores, Function<LogSpec, Measure
   private Optional<String> confirmation(Candidate candidate, CrashKind crash) {
     Failure worst = crash == CrashKind.PROCESS ? Failure.PROCESS : Failure.POWER;
     return ofStore(candidate)
-        .filter(
-            it -> it.failure() == worst && !it.broken() && it.crashes() >= StoreLoss.MIN_CRASHES)
-        .map(it -> "simulated: the store kept its guarantee in " + it.crashes() + " crashes")
+        .filter(it -> it.failure() == worst && it.confirmed())
+        .map(it -> "simulated: the store kept its guarantee in " + it.cuts() + " crashes")
         .findFirst();
   }
 
-  private Stream<StoreLoss> ofStore(Candidate candidate) {
+  private Stream<ReplicaLoss> ofStore(Candidate candidate) {
     return Stream.ofNullable(stores)
         .flatMap(List::stream)
         .filter(it -> it.log().variant().equals(candidate.log().name()))

@@ -11,7 +11,7 @@ import org.ackmark.bench.crash.lab.CrashScope;
 import org.ackmark.bench.crash.lab.StateBudget;
 import org.ackmark.bench.crash.lab.TestedLog;
 import org.ackmark.bench.crash.simulated.PowerCuts;
-import org.ackmark.bench.crash.simulated.StoreCrashLab;
+import org.ackmark.bench.crash.simulated.ReplicaLab;
 import org.ackmark.bench.session.KnownLosses;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.subject.LogSpec;
@@ -22,8 +22,8 @@ import org.ackmark.results.judge.crash.CrashResult;
 import org.ackmark.results.judge.crash.LogInRun;
 import org.ackmark.results.judge.crash.Losses;
 import org.ackmark.results.judge.crash.MeasuredLoad;
+import org.ackmark.results.judge.crash.ReplicaLoss;
 import org.ackmark.results.judge.crash.ReplicaLosses;
-import org.ackmark.results.judge.crash.StoreLoss;
 import org.ackmark.results.judge.verdict.CountedSyncs;
 import org.ackmark.results.model.Groups;
 
@@ -58,7 +58,7 @@ final class LossCheck {
     List<LogSpec> logs = candidates.stream().map(Candidate::log).toList();
     // A third-party log opens its files itself, so it can't be simulated.
     List<LogSpec> builtIn = logs.stream().filter(log -> log.provider().isEmpty()).toList();
-    // Only the store's lab tests the limits of replicas, as it does for the table of a run.
+    // Only the crashes of a store test the limits of replicas, as for the table of a run.
     boolean limitsOfReplicas =
         candidates.stream()
             .anyMatch(
@@ -124,7 +124,7 @@ final class LossCheck {
   private CrashTests ofStores(List<LogSpec> logs, List<LogSpec> builtIn)
       throws IOException, InterruptedException {
     recording.console().overwrite("simulating crashes of stores");
-    List<StoreLoss> stores = new StoreCrashLab(recording.run().seed()).measure(builtIn);
+    List<ReplicaLoss> stores = new ReplicaLab(recording.run().seed()).stores(builtIn);
     new ReplicaLosses(List.of(), stores).write(recording.results());
     return new CrashTests(recorded(logs), stores, this::load);
   }

@@ -26,8 +26,8 @@ import org.ackmark.results.judge.crash.LogInRun;
 import org.ackmark.results.judge.crash.Losses;
 import org.ackmark.results.judge.crash.MeasuredLoad;
 import org.ackmark.results.judge.crash.ReplicaLoss;
+import org.ackmark.results.judge.crash.ReplicaLoss.Fate;
 import org.ackmark.results.judge.crash.Spread;
-import org.ackmark.results.judge.crash.StoreLoss;
 import org.ackmark.results.judge.tune.KnobCurve;
 import org.ackmark.results.judge.tune.TuneResult;
 import org.ackmark.results.judge.verdict.Gap;
@@ -106,10 +106,10 @@ class TuneRecordsTest {
 
   @Test
   void shouldNotTakeATestOfTheBareLogForOneOfItsStore() {
-    assertEquals(Outcome.MET, ofStore(StoreLoss.Failure.POWER, 12, null));
-    assertEquals(Outcome.INCONCLUSIVE, ofStore(StoreLoss.Failure.POWER, 11, null));
-    assertEquals(Outcome.INCONCLUSIVE, ofStore(StoreLoss.Failure.PROCESS, 12, null));
-    assertNotEquals(Outcome.MET, ofStore(StoreLoss.Failure.POWER, 12, "it lost puts"));
+    assertEquals(Outcome.MET, ofStore(Fate.BACK, 12, null));
+    assertEquals(Outcome.INCONCLUSIVE, ofStore(Fate.BACK, 11, null));
+    assertEquals(Outcome.INCONCLUSIVE, ofStore(Fate.KILLED, 12, null));
+    assertNotEquals(Outcome.MET, ofStore(Fate.BACK, 12, "it lost puts"));
   }
 
   @Test
@@ -139,10 +139,11 @@ class TuneRecordsTest {
     assertEquals(Outcome.MET, records.of(whole, SyncDoubts.NONE).outcome());
   }
 
-  private static Outcome ofStore(StoreLoss.Failure failure, int crashes, String violation) {
+  private static Outcome ofStore(Fate fate, int crashes, String violation) {
     ReplicaLoss.Log log = new ReplicaLoss.Log("group", 1, 1, "SYNCED");
-    StoreLoss store =
-        new StoreLoss(log, true, failure, false, 1, crashes, 0, violation, null, null);
+    ReplicaLoss store =
+        new ReplicaLoss(
+            log, true, List.of(0), fate, 1, crashes, 0, null, null, null, false, violation, null);
     return outcome(
         "20k/s",
         it -> new CrashTests(crashTested(it).logs(), List.of(store), CrashTests.NONE.loads()),

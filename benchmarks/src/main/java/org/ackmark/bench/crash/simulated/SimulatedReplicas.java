@@ -12,8 +12,9 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.ackmark.bench.crash.lab.StallTimer;
 import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.replicas.node.ReplicaConfig;
@@ -38,7 +39,7 @@ import org.ackmark.wal.store.LogOpener;
 import org.ackmark.wal.thread.Uninterrupted;
 
 /**
- * Runs the replicas of a replicated log in this process, using the production code on simulated
+ * Runs the replicas of a {@link Subject} in this process, using the production code on simulated
  * disks. Not thread-safe, except for {@code disconnect}.
  */
 final class SimulatedReplicas implements Closeable {
@@ -48,16 +49,19 @@ final class SimulatedReplicas implements Closeable {
   private final Quorum quorum;
   private final WalOptions options;
   private final boolean snapshots;
+  private final boolean alone;
+  private final List<SimDisk> disks = new ArrayList<>();
   private final LocalNetwork network = new LocalNetwork();
   private final LocalTimer timer = new LocalTimer();
   private final Map<Integer, Replica> replicas = new TreeMap<>();
   private final List<Wal> logs = new ArrayList<>();
   private final List<Closeable> opened = new ArrayList<>();
 
-  SimulatedReplicas(Quorum quorum, WalOptions options, boolean snapshots) {
-    this.snapshots = snapshots;
-    this.quorum = quorum;
-    this.options = options;
+  SimulatedReplicas(TestedReplicas tested) {
+    this.quorum = tested.quorum();
+    this.options = tested.options();
+    this.snapshots = tested.subject().snapshots();
+    this.alone = tested.alone();
     opened.add(timer::close);
   }
 
@@ -70,32 +74,43 @@ final class SimulatedReplicas implements Closeable {
    * Starts a leader on as few of the disks that a failure has left as it needs, and returns the
    * writes that it holds. If too few are left for that, returns those that any of them holds.
    *
-   * @param disks by replica, in the order in which they are asked; the first one leads
+   * @param left by replica, in the order in which they are asked; the first one leads
    */
-  BitSet restart(Map<Integer, SimDisk> disks, Reader reader) throws IOException {
-    int needed = ReplicaFailure.neededForStart(quorum);
-    if (disks.size() < needed) {
+  BitSet restartLog(Map<Integer, SimDisk> left, Reader reader) throws IOException {
+    int needed = Outage.neededForStart(quorum);
+    if (alone || left.size() < needed) {
       BitSet held = new BitSet();
-      for (SimDisk disk : disks.values()) {
+      for (SimDisk disk : left.values()) {
         held.or(reader.read(disk, LogOpener.of(options)));
       }
       return held;
     }
-    List<Integer> starting = disks.keySet().stream().limit(needed).toList();
+    List<Integer> starting = left.keySet().stream().limit(needed).toList();
     for (int number : starting) {
-      open(number, disks.get(number));
+      open(number, left.get(number));
     }
     int leader = starting.getFirst();
-    return reader.read(disks.get(leader), (_, _) -> leadAtOnce(leader));
+    return reader.read(left.get(leader), (_, _) -> leadAtOnce(leader));
   }
 
-  /** Opens every replica on an empty disk, and returns the disks. */
-  List<SimDisk> openEmpty() throws IOException {
-    List<SimDisk> disks = new ArrayList<>();
+  /**
+   * Opens every replica on an empty disk, and returns what starts the log on the first disk. That
+   * log is closed with the replicas.
+   *
+   * @param delays returns the delay in each direction between the leader and one more replica
+   */
+  LogOpener startLog(Supplier<Duration> delays) throws IOException {
     for (int number = 0; number < quorum.n(); number++) {
       disks.add(new SimDisk("replica " + number));
-      open(number, disks.getLast());
+      if (!alone) {
+        open(number, disks.getLast());
+      }
     }
+    return (disk, _) -> alone ? openAlone(disk) : lead(delays);
+  }
+
+  /** Returns the disks on which the replicas started, by replica. */
+  List<SimDisk> disks() {
     return disks;
   }
 
@@ -123,20 +138,18 @@ final class SimulatedReplicas implements Closeable {
   /**
    * Starts a leader whose messages are delayed. It is closed with the replicas, and does not wait
    * for them then, because it may be disconnected.
-   *
-   * @param delays returns the delay in each direction between the leader and a replica
    */
-  Wal lead(int leader, IntFunction<Duration> delays) throws IOException {
+  private Wal lead(Supplier<Duration> delays) throws IOException {
     List<EmulatedLinks> links =
-        IntStream.range(0, quorum.n())
-            .mapToObj(delays)
+        Stream.generate(delays)
+            .limit(quorum.n())
             .map(delay -> new EmulatedLinks.Quality(delay, delay, 0))
             .map(quality -> new EmulatedLinks(network, timer, quality, 0))
             .toList();
     Network delayed =
         (from, to, request, listener) -> links.get(to.number()).send(from, to, request, listener);
     Executor thread = task -> timer.schedule(0, task);
-    Wal log = lead(leader, delayed, Workers.onNetwork("leader", thread));
+    Wal log = lead(0, delayed, Workers.onNetwork("leader", thread));
     opened.add(() -> closeOn(thread, log));
     return log;
   }
@@ -170,15 +183,16 @@ final class SimulatedReplicas implements Closeable {
   }
 
   /** Opens a plain log in place of replicas. It is closed like them. */
-  Wal openAlone(Disk disk) throws IOException {
+  private Wal openAlone(Disk disk) throws IOException {
     Wal log = Wal.open(disk, options);
     logs.add(log);
     opened.add(log::close);
     return log;
   }
 
-  /** Blocks until every open replica has received this record. */
-  void awaitAll(long lsn) throws IOException, InterruptedException {
+  /** Blocks until every open replica has received what the first one has. */
+  void awaitAll() throws IOException, InterruptedException {
+    long lsn = logs.getFirst().appendedLsn();
     await(
         () -> logs.stream().allMatch(log -> log.appendedLsn() >= lsn),
         "a replica to catch up with the leader");
@@ -195,12 +209,11 @@ final class SimulatedReplicas implements Closeable {
     }
   }
 
-  /** Blocks until all replicas but the first have written what they have received. */
-  void writeReceived() {
+  /** Blocks until a replica has written what it has received. */
+  void writeReceived(int number) {
+    Wal log = logs.get(number);
     try {
-      for (Wal log : logs.subList(1, logs.size())) {
-        Uninterrupted.run(() -> log.await(log.appendedLsn(), Level.WRITTEN));
-      }
+      Uninterrupted.run(() -> log.await(log.appendedLsn(), Level.WRITTEN));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -209,11 +222,6 @@ final class SimulatedReplicas implements Closeable {
   /** Drops a replica's messages from now on, also those on their way. Any thread may call it. */
   void disconnect(int number) {
     network.leave(node(number));
-  }
-
-  /** Drops all messages from now on, also those on their way. Any thread may call it. */
-  void disconnect() {
-    network.close();
   }
 
   /** Closes the replicas, each of which writes all that it has received. */

@@ -22,14 +22,10 @@
  * After a disk failure, the log must reject all further writes. After an interrupt, the log must
  * continue to work.
  *
- * <p>{@code ReplicaCutLab} simulates power loss on the replicas of a replicated log. {@code
- * ReplicaLoad} writes to the log until a randomly chosen moment, and captures the replicas' disks
- * in a {@code ReplicaCut}. For each combination of failed replicas ({@code ReplicaFailure}), the
- * test then starts a leader and counts the acknowledged records that are missing.
- *
- * <p>{@code StoreCrashLab} tests what the puts of a {@code TestedStore} survive, alone or
- * replicated. {@code StoreLoad} puts and copies the disks; each {@code StoreCrash} reopens the
- * store and reads it. Both labs restart their replicas through {@code SimulatedReplicas}.
+ * <p>{@code ReplicaLab} tests what a {@code Subject} loses when its replicas fail. That is a bare
+ * log or a store, which runs on {@code SimulatedReplicas}. {@code ReplicaLoad} writes to it, and
+ * copies the disks as each {@code Outage} would leave them. Each such {@code ReplicaCut} restarts
+ * the subject and checks its acknowledged writes, and {@code ReplicaTally} sums up the results.
  *
  * <p>This package tests the log against a model of the kernel. The {@code power} package tests it
  * against the real kernel.

@@ -12,7 +12,7 @@ import javax.tools.ToolProvider;
 import org.ackmark.bench.process.Tool;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.judge.crash.StoreLoss;
+import org.ackmark.results.judge.crash.ReplicaLoss;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,8 @@ class ForgottenSegmentIT {
     List<Boolean> broken = new ArrayList<>();
     for (LogSpec log : List.of(alone, alone.on(Replication.labelled("log-3-2-2-synced")))) {
       broken.add(
-          new StoreCrashLab(7).crash(TestedStore.of(log)).stream().anyMatch(StoreLoss::broken));
+          new ReplicaLab(7)
+              .crash(List.of(TestedReplicas.store(log))).stream().anyMatch(ReplicaLoss::broken));
     }
     return broken.toString();
   }

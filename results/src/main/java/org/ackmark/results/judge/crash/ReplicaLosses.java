@@ -21,7 +21,7 @@ import org.ackmark.results.store.RunDirectory;
  * @param stores what a store lost on each of these logs, and on the single logs whose stores were
  *     measured; empty in older runs
  */
-public record ReplicaLosses(List<ReplicaLoss> rows, List<StoreLoss> stores) {
+public record ReplicaLosses(List<ReplicaLoss> rows, List<ReplicaLoss> stores) {
   public static final String FILE = "replica-losses.json";
 
   /** The losses of a run that measured none. */
@@ -61,7 +61,7 @@ public record ReplicaLosses(List<ReplicaLoss> rows, List<StoreLoss> stores) {
   }
 
   /** Returns what a store lost with the log and the quorum of a point. */
-  public List<StoreLoss> storesOf(Point point) {
+  public List<ReplicaLoss> storesOf(Point point) {
     return stores.stream()
         .filter(it ->
             it.alone()
@@ -77,18 +77,13 @@ public record ReplicaLosses(List<ReplicaLoss> rows, List<StoreLoss> stores) {
 
   /** Names the first store or log that lost what it guarantees to keep; empty if none did. */
   public Optional<String> violation() {
-    return Stream.concat(
-            stores.stream().filter(StoreLoss::broken).map(StoreLoss::log),
-            broken().stream().map(ReplicaLoss::log))
+    return Stream.concat(stores.stream(), rows.stream())
+        .filter(ReplicaLoss::broken)
+        .map(ReplicaLoss::log)
         .findFirst()
         .map(log ->
             "%s on %s of %s broke its guarantee in a simulated crash"
                 .formatted(log.variant(), log.writeQuorum(), log.replicas()));
-  }
-
-  /** Returns the rows in which a log lost what it guarantees to keep. */
-  public List<ReplicaLoss> broken() {
-    return rows.stream().filter(ReplicaLoss::broken).toList();
   }
 
   private static Optional<ReplicaLoss.Log> logOf(Point point) {

@@ -2,8 +2,8 @@ package org.ackmark.results.judge.tradeoff;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.crash.CrashClass;
 import org.ackmark.results.judge.crash.CrashRow;
@@ -12,10 +12,9 @@ import org.ackmark.results.judge.crash.LossBound;
 import org.ackmark.results.judge.crash.Losses;
 import org.ackmark.results.judge.crash.MeasuredLoad;
 import org.ackmark.results.judge.crash.ReplicaLoss;
+import org.ackmark.results.judge.crash.ReplicaLoss.Failure;
 import org.ackmark.results.judge.crash.ReplicaLoss.Fate;
 import org.ackmark.results.judge.crash.ReplicaLosses;
-import org.ackmark.results.judge.crash.StoreLoss;
-import org.ackmark.results.judge.crash.StoreLoss.Failure;
 import org.ackmark.results.judge.tradeoff.RowLoss.Check;
 import org.ackmark.results.judge.tradeoff.RowLoss.Extent;
 import org.ackmark.results.judge.verdict.CountedSyncs;
@@ -35,7 +34,7 @@ final class RowTests {
   private final Optional<Replication> quorum;
   private final List<CrashRow> ofLog;
   private final List<ReplicaLoss> ofReplicas;
-  private final List<StoreLoss> ofStore;
+  private final List<ReplicaLoss> ofStore;
 
   RowTests(Observation observation, Losses alone, ReplicaLosses replicated) {
     this.observation = observation;
@@ -62,7 +61,7 @@ final class RowTests {
     boolean applies =
         ofStore.isEmpty()
             ? syncsAtAnInterval() && point.guarantee() != Guarantee.NOTHING
-            : ofStore.stream().anyMatch(StoreLoss::bounded);
+            : ofStore.stream().anyMatch(ReplicaLoss::bounded);
     return Optional.of(LossBound.of(knob("lagNs"), knob("lagBytes")))
         .filter(it -> applies && it.isLimited());
   }
@@ -76,7 +75,10 @@ final class RowTests {
     if (failure == Failure.POWER && CountedSyncs.violation(observation).isPresent()) {
       return with(claim, Check.BROKEN, 0, "the disk completed too few syncs for these commits");
     }
-    return Stream.of(byStore(failure, claim), byLog(failure, claim), byReplicas(failure, claim))
+    return Stream.of(
+            byCuts(ofStore, ReplicaLoss::confirmed, failure, claim),
+            byLog(failure, claim),
+            byCuts(ofReplicas, row -> confirms(row, claim.extent()), failure, claim))
         .flatMap(found -> found)
         .max(Comparator.comparing(RowLoss::check))
         .orElseGet(
@@ -87,7 +89,9 @@ final class RowTests {
   boolean failed(int machines) {
     return ofStore.stream()
         .anyMatch(it ->
-            Objects.equals(it.machines(), machines) && it.crashes() >= 2 * StoreLoss.MIN_CRASHES);
+            it.fate() == Fate.AWAY_OR_BACK
+                && it.failing().size() == machines
+                && it.cuts() >= 2 * ReplicaLoss.MIN_CUTS);
   }
 
   private Optional<String> uncovered(Failure failure) {
@@ -98,14 +102,15 @@ final class RowTests {
         .findFirst();
   }
 
-  private Stream<RowLoss> byStore(Failure failure, RowLoss claim) {
-    return ofStore.stream()
-        .filter(it -> it.failure() == failure)
-        .filter(it -> it.broken() || it.crashes() >= StoreLoss.MIN_CRASHES)
+  private static Stream<RowLoss> byCuts(
+      List<ReplicaLoss> rows, Predicate<ReplicaLoss> confirms, Failure failure, RowLoss claim) {
+    return rows.stream()
+        .filter(it -> it.failure() == failure && (it.broken() || confirms.test(it)))
         .map(it ->
             it.broken()
-                ? with(claim, Check.BROKEN, it.crashes(), it.violation())
-                : found(claim, false, it.crashes()).withCoverage(it.coverage()));
+                ? with(claim, Check.BROKEN, it.cuts(), it.violation())
+                : with(claim, Check.CONFIRMED, it.cuts(), claim.caveat())
+                    .withCoverage(it.coverage()));
   }
 
   /** The store on a built-in log has a test of its own, so that of its log can only refute. */
@@ -140,23 +145,14 @@ final class RowTests {
             || crash == (killed ? CrashClass.KILL : CrashClass.POWER));
   }
 
-  /** These cuts kill no process by itself, and write too little to reach a log's limits. */
-  private Stream<RowLoss> byReplicas(Failure failure, RowLoss claim) {
-    return ofReplicas.stream()
-        .filter(row -> failure == (row.fate() == Fate.AWAY ? Failure.MACHINE : Failure.POWER))
-        .filter(row -> row.broken() || confirms(row, claim.extent()))
-        .map(row -> found(claim, row.broken(), row.cuts()).withCoverage(row.coverage()));
-  }
-
+  /** The cuts of a bare log do not check its limits. */
   private static boolean confirms(ReplicaLoss row, Extent extent) {
     boolean sameFailure =
         row.fate() == Fate.AWAY
             ? row.failing().equals(List.of(0))
             : row.failing().size() == row.log().replicas();
     return sameFailure
-        && (row.lost()
-            ? extent == Extent.UNBOUNDED
-            : extent == Extent.NONE && row.cuts() >= StoreLoss.MIN_CRASHES);
+        && (row.lost() ? extent == Extent.UNBOUNDED : extent == Extent.NONE && row.confirmed());
   }
 
   private String remedy() {
@@ -190,12 +186,6 @@ final class RowTests {
 
   private Long knob(String name) {
     return observation.knobs().number(name).orElse(null);
-  }
-
-  private static RowLoss found(RowLoss claim, boolean broken, long crashes) {
-    return broken
-        ? with(claim, Check.BROKEN, crashes, null)
-        : with(claim, Check.CONFIRMED, crashes, claim.caveat());
   }
 
   private static RowLoss with(RowLoss claim, Check check, long crashes, String caveat) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.results.model.Finding;
 import org.ackmark.results.model.Phrases;
@@ -38,6 +39,9 @@ final class RunUpgrade {
   private static final String OF_NODE = "-environment.json";
   private static final String REPEAT = "repeat the test";
 
+  /** Keeps a damaged count from filling the memory. */
+  private static final int MAX_REPLICAS = 7;
+
   private RunUpgrade() {}
 
   /** Returns what changes the tree of a file, or of each of its lines; null if nothing does. */
@@ -48,6 +52,7 @@ final class RunUpgrade {
       case "sustained.json" -> all -> objects(all.findValues("window"), RunUpgrade::disturbance);
       case "doctor.json" -> findings -> findings(findings, file.resolveSibling("nodes"));
       case "crash.json", "power-cuts.json" -> each(RunUpgrade::crashResult);
+      case "replica-losses.json" -> each(RunUpgrade::replicaLosses);
       case "compare.json" -> all -> objects(all.findValues("guarantee"), RunUpgrade::partialPass);
       case "routes.json" -> all -> objects(all.path("routes"), RunUpgrade::route);
       case "tune.json" -> each(RunUpgrade::tuning);
@@ -209,6 +214,40 @@ final class RunUpgrade {
     }
     if (is(result.path("answer"), "verdict", "PASSED")) {
       result.putObject("answer").put("verdict", "NOT_JUDGED").put("sentence", reason);
+    }
+  }
+
+  private static void replicaLosses(ObjectNode losses) {
+    objects(losses.path("rows"), RunUpgrade::logLoss);
+    objects(losses.path("stores"), RunUpgrade::storeLoss);
+  }
+
+  /** Each run of a bare log once had one cut, and only a broken promise was a violation. */
+  private static void logLoss(ObjectNode row) {
+    if (!row.has("runs")) {
+      row.put("alone", false).put("bounded", false).set("runs", row.get("cuts"));
+      if (row.path("promised").booleanValue(false) && row.path("cutsLosing").intValue(0) > 0) {
+        row.put("violation", "it lost acknowledged writes");
+      }
+    }
+  }
+
+  /** The loss of a store once named a kind of failure, and not the replicas that failed. */
+  private static void storeLoss(ObjectNode row) {
+    int machines = row.path("machines").intValue(0);
+    String fate =
+        switch (row.path("failure").stringValue("")) {
+          case "process" -> "killed";
+          case "power" -> "back";
+          case "machine" -> machines > 0 ? "away-or-back" : "away";
+          default -> null;
+        };
+    if (fate != null) {
+      int replicas = row.at("/log/replicas").intValue(0);
+      int failing = is(row, "failure", "machine") ? Math.max(1, machines) : replicas;
+      IntStream.range(0, Math.min(failing, MAX_REPLICAS)).forEach(row.putArray("failing")::add);
+      row.put("fate", fate).set("cuts", row.remove("crashes"));
+      row.set("cutsLosing", row.remove("crashesLosing")).remove(List.of("failure", "machines"));
     }
   }
 

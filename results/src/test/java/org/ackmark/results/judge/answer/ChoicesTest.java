@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
-import org.ackmark.results.judge.crash.StoreLoss;
+import org.ackmark.results.judge.crash.ReplicaLoss;
 import org.ackmark.results.judge.tradeoff.StoreRun;
 import org.ackmark.results.judge.tradeoff.Tradeoff;
 import org.ackmark.results.model.HostUse;
@@ -68,7 +68,7 @@ class ChoicesTest {
   @Test
   void shouldLeaveOutOnlyTheRowThatLostWhatItPromises() {
     StoreRun run = StoreRun.ofTwelveRows(1);
-    run.losses.add(StoreRun.loss("group", 3, 2, StoreLoss.Failure.POWER, "lost a put"));
+    run.losses.add(StoreRun.loss("group", 3, 2, ReplicaLoss.Failure.POWER, "lost a put"));
     assertEquals(List.of("group alone", "group 3 of 5"), picks(run).subList(0, 2));
     assertTrue(
         run.text().contains("the guarantee of group on 2 of 3 replicas does not hold"), run.text());

@@ -110,6 +110,7 @@ class FollowerSyncsTest {
 
   private static ReplicaLoss kept(List<Integer> failing, Fate fate) {
     ReplicaLoss.Log log = new ReplicaLoss.Log("group", 3, 2, "SYNCED");
-    return new ReplicaLoss(log, failing, fate, 40, 0, new Spread(0, 0, 0), true, true, null);
+    return new ReplicaLoss(
+        log, false, failing, fate, 40, 40, 0, Spread.ZERO, true, true, false, null, null);
   }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.crash.CrashArchive;
 import org.ackmark.results.judge.crash.CrashClass;
@@ -22,10 +23,10 @@ import org.ackmark.results.judge.crash.CrashedLog;
 import org.ackmark.results.judge.crash.LossLabels;
 import org.ackmark.results.judge.crash.Losses;
 import org.ackmark.results.judge.crash.ReplicaLoss;
+import org.ackmark.results.judge.crash.ReplicaLoss.Failure;
+import org.ackmark.results.judge.crash.ReplicaLoss.Fate;
 import org.ackmark.results.judge.crash.ReplicaLosses;
 import org.ackmark.results.judge.crash.Spread;
-import org.ackmark.results.judge.crash.StoreLoss;
-import org.ackmark.results.judge.crash.StoreLoss.Failure;
 import org.ackmark.results.judge.verdict.DurableSyncs;
 import org.ackmark.results.model.Finding;
 import org.ackmark.results.model.Guarantee;
@@ -60,12 +61,10 @@ class LossEvidenceTest {
   }
 
   private static LossEvidence tested(int w, int crashes, String violation) {
-    ReplicaLoss.Log log = new ReplicaLoss.Log("async", 3, w, "WRITTEN");
-    List<StoreLoss> stores =
+    List<ReplicaLoss> stores =
         Stream.of(Failure.values())
-            .map(it ->
-                new StoreLoss(
-                    log, false, it, it == Failure.POWER, 2, crashes, 0, violation, null, null))
+            .map(it -> StoreRun.loss("async", 3, w, it, violation))
+            .map(it -> it.with().runs(2).cuts(crashes).cutsLosing(0).build())
             .toList();
     return new LossEvidence(LOCAL, new ReplicaLosses(List.of(), stores), List.of());
   }
@@ -108,16 +107,32 @@ class LossEvidenceTest {
         new ReplicaLosses(
             List.of(
                 new ReplicaLoss(
-                    log, List.of(0), ReplicaLoss.Fate.AWAY, 40, 0, Spread.ZERO, true, true, null),
+                    log,
+                    false,
+                    List.of(0),
+                    Fate.AWAY,
+                    40,
+                    40,
+                    0,
+                    Spread.ZERO,
+                    true,
+                    true,
+                    false,
+                    null,
+                    null),
                 new ReplicaLoss(
                     log,
+                    false,
                     List.of(0, 1, 2),
-                    ReplicaLoss.Fate.BACK,
+                    Fate.BACK,
+                    40,
                     40,
                     9,
                     new Spread(0, 9, 9),
                     true,
                     false,
+                    false,
+                    null,
                     null)));
 
     assertEquals(
@@ -199,11 +214,19 @@ class LossEvidenceTest {
     assertEquals("untested", mayFail("async", 4, 3, null));
   }
 
+  /** Takes null if only the leader stayed away. */
+  private static ReplicaLoss ofMachines(ReplicaLoss row, Integer tested) {
+    return tested == null || tested == 0
+        ? row.withFailing(List.of(0)).withFate(Fate.AWAY)
+        : row.withFailing(IntStream.range(0, tested).boxed().toList()).withFate(Fate.AWAY_OR_BACK);
+  }
+
   private static String mayFail(String variant, int n, int w, Integer tested) {
-    ReplicaLoss.Log log = StoreRun.loss(variant, n, w, Failure.MACHINE, null).log();
-    List<StoreLoss> stores =
+    List<ReplicaLoss> stores =
         Stream.of(Failure.values())
-            .map(it -> new StoreLoss(log, n == 1, it, false, 6, 24, 0, null, null, tested))
+            .map(it -> StoreRun.loss(variant, n, w, it, null))
+            .map(it -> it.with().bounded(false).cuts(24).cutsLosing(0).build())
+            .map(it -> it.failure() == Failure.MACHINE ? ofMachines(it, tested) : it)
             .toList();
     return new LossEvidence(LOCAL, new ReplicaLosses(List.of(), stores), List.of())
         .of(StoreRun.window(StoreRun.point(variant, n, w, 64), 0, 100).ok())

@@ -7,11 +7,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.ackmark.results.judge.answer.Answers;
 import org.ackmark.results.judge.crash.Losses;
 import org.ackmark.results.judge.crash.ReplicaLoss;
+import org.ackmark.results.judge.crash.ReplicaLoss.Fate;
 import org.ackmark.results.judge.crash.ReplicaLosses;
-import org.ackmark.results.judge.crash.StoreLoss;
 import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.Limit;
 import org.ackmark.results.model.Metric;
@@ -33,7 +34,7 @@ public final class StoreRun {
       Map.of("sync", 6_000L, "group", 120_000L, "async", 200_000L, "mmap", 260_000L);
 
   public final List<Observation> observations = new ArrayList<>();
-  public final List<StoreLoss> losses = new ArrayList<>();
+  public final List<ReplicaLoss> losses = new ArrayList<>();
 
   public static StoreRun ofTwelveRows(long seed) {
     StoreRun run = new StoreRun();
@@ -57,7 +58,7 @@ public final class StoreRun {
               .latency(Samples.latency(n * 150_000L))
               .ok());
     }
-    for (StoreLoss.Failure failure : StoreLoss.Failure.values()) {
+    for (ReplicaLoss.Failure failure : ReplicaLoss.Failure.values()) {
       losses.add(loss(variant, n, w, failure, null));
     }
     return this;
@@ -74,20 +75,30 @@ public final class StoreRun {
     return this;
   }
 
-  public static StoreLoss loss(
-      String variant, int n, int w, StoreLoss.Failure failure, String violation) {
-    boolean loses = failure == StoreLoss.Failure.POWER && !synced(variant);
-    return new StoreLoss(
+  public static ReplicaLoss loss(
+      String variant, int n, int w, ReplicaLoss.Failure failure, String violation) {
+    boolean loses = failure == ReplicaLoss.Failure.POWER && !synced(variant);
+    int machines = Replication.mayFail(n, w, synced(variant));
+    Fate fate =
+        switch (failure) {
+          case PROCESS -> Fate.KILLED;
+          case POWER -> Fate.BACK;
+          case MACHINE -> machines > 0 ? Fate.AWAY_OR_BACK : Fate.AWAY;
+        };
+    return new ReplicaLoss(
         new ReplicaLoss.Log(variant, n, w, level(variant)),
         n == 1,
-        failure,
-        loses && variant.equals("async"),
+        IntStream.range(0, fate.mayStayAway() ? Math.max(1, machines) : n).boxed().toList(),
+        fate,
         4,
         40,
         loses ? 9 : 0,
-        violation,
         null,
-        failure == StoreLoss.Failure.MACHINE ? Replication.mayFail(n, w, synced(variant)) : null);
+        null,
+        null,
+        loses && variant.equals("async"),
+        violation,
+        null);
   }
 
   public static ObservationBuilder window(Point point, int block, long rate) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.crash.CrashResult;
+import org.ackmark.results.judge.crash.ReplicaLosses;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.judge.verdict.StoredVerdict;
 import org.ackmark.results.model.Finding;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.IntNode;
 import tools.jackson.databind.node.ObjectNode;
 
 class RunUpgradeTest {
@@ -148,6 +150,26 @@ class RunUpgradeTest {
   }
 
   @Test
+  void shouldNotForgetWhichReplicasOfAnOlderStoreFailed() {
+    assertEquals(
+        List.of("KILLED [0, 1, 2] 12", "BACK [0, 1, 2] 18", "AWAY_OR_BACK [0] 24"),
+        ReplicaLosses.read(RunDirectory.open(Path.of("recorded/hosts"))).stores().stream()
+            .map(it -> it.fate() + " " + it.failing() + " " + it.cuts())
+            .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void shouldNotHideTheBrokenPromiseOfAnOlderLog(int losing) throws IOException {
+    RunDirectory run =
+        edited(
+            "runs/replicated",
+            ReplicaLosses.FILE,
+            tree -> ((ObjectNode) tree.at("/rows/0")).put("cutsLosing", losing));
+    assertEquals(losing > 0, ReplicaLosses.read(run).anyBroken());
+  }
+
+  @Test
   void shouldNotTakeAnOlderProbeForTheLimitOfALink() {
     JsonNode routes =
         upgraded(
@@ -190,12 +212,22 @@ class RunUpgradeTest {
     return copy;
   }
 
+  /** Finds a stored field where an upgrade has put it. */
+  private static JsonNode field(JsonNode upgraded, String name) {
+    return switch (upgraded.has(name) ? "" : name) {
+      case "crashes" -> upgraded.path("cuts");
+      case "crashesLosing" -> upgraded.path("cutsLosing");
+      case "machines" -> IntNode.valueOf(upgraded.path("failing").size());
+      default -> upgraded.path(name);
+    };
+  }
+
   private static List<JsonNode> lostNumbers(JsonNode stored, JsonNode upgraded) {
     List<JsonNode> lost = new ArrayList<>();
     if (stored.isNumber() && !stored.equals(upgraded)) {
       lost.add(stored);
     }
-    stored.forEachEntry((name, value) -> lost.addAll(lostNumbers(value, upgraded.path(name))));
+    stored.forEachEntry((name, value) -> lost.addAll(lostNumbers(value, field(upgraded, name))));
     for (int i = 0; stored.isArray() && i < stored.size(); i++) {
       lost.addAll(lostNumbers(stored.get(i), upgraded.path(i)));
     }

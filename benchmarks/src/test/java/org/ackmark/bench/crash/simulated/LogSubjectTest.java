@@ -5,20 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.ackmark.bench.crash.simulated.ReplicaCutLab.Case;
+import org.ackmark.bench.crash.simulated.ReplicaLab.Case;
+import org.ackmark.bench.crash.simulated.ReplicaTally.Trial;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.crash.ReplicaLoss;
 import org.ackmark.results.judge.crash.ReplicaLoss.Fate;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each expected loss here follows from the seeded lag, however the threads are scheduled. */
-class ReplicaCutLabTest {
-  private static final ReplicaCutLab LAB = new ReplicaCutLab(7, 0);
+class LogSubjectTest {
+  private static final ReplicaLab LAB = new ReplicaLab(7);
   private static final Set<Integer> LEADER = Set.of(0);
   private static final Set<Integer> ALL = Set.of(0, 1, 2);
 
@@ -27,11 +33,12 @@ class ReplicaCutLabTest {
   }
 
   private static List<String> outcomes(Case... cases) throws Exception {
-    return LAB.measure(List.of(cases)).rows().stream().map(ReplicaCutLabTest::outcome).toList();
+    return LAB.logs(List.of(cases), 0).stream().map(LogSubjectTest::outcome).toList();
   }
 
   private static String outcome(ReplicaLoss row) {
     assertEquals(row.promised(), !row.lost(), row::toString);
+    assertFalse(row.broken(), row::toString);
     assertTrue(row.coverage().blocking() > 0 && row.coverage().callbacks() > 0, row::toString);
     return (row.lost() ? "loses" : "keeps") + (row.leaderStarts() ? "" : ", stops");
   }
@@ -65,12 +72,34 @@ class ReplicaCutLabTest {
 
   @Test
   void shouldCatchALogThatDoesNotSync() throws Exception {
-    assertTrue(LAB.control().rows().getFirst().broken());
+    assertTrue(LAB.crash(List.of(ReplicaLab.onLyingDisks())).getFirst().broken());
+  }
+
+  @Test
+  @Tag("deep")
+  void shouldNotPassAControlThatLosesNothing() {
+    TestedReplicas honest = ReplicaLab.onLyingDisks().withLying(false);
+    assertThrows(IllegalStateException.class, () -> LAB.control(honest, Trial.BYTES));
+  }
+
+  @Tag("deep")
+  @ParameterizedTest
+  @CsvSource({"GROUP, 1-1-1-synced", "ASYNC, 3-2-2-written", "ASYNC, 3-3-1-received"})
+  void shouldNotBlameASoundLog(Variant variant, String quorum) throws Exception {
+    LogSpec log = log(variant, quorum);
+    List<Case> cases = new ArrayList<>();
+    Set<Integer> failing = new HashSet<>();
+    while (failing.size() < log.replicas()) {
+      failing.add(failing.size());
+      cases.add(new Case(log, failing, Fate.AWAY));
+      cases.add(new Case(log, failing, Fate.BACK));
+    }
+    assertEquals(List.of(), LAB.logs(cases, 0).stream().filter(ReplicaLoss::broken).toList());
   }
 
   @Test
   void shouldRefuseWhatItCannotCut() {
-    assertFalse(ReplicaCutLab.covers(log(Variant.MEMORY, "3-2-2-received")));
+    assertFalse(ReplicaLab.covers(log(Variant.MEMORY, "3-2-2-received")));
     LogSpec single = LogSpec.of(WalOptions.of(Variant.GROUP));
     assertThrows(IllegalArgumentException.class, () -> new Case(single, LEADER, Fate.BACK));
   }
