@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.judge.crash.CrashRow;
 import org.ackmark.results.judge.crash.LossBound;
+import org.ackmark.results.judge.crash.LossLabels;
 import org.ackmark.results.judge.limit.Sharing;
 import org.ackmark.results.judge.tune.Alternative;
 import org.ackmark.results.judge.tune.TuneResult;
@@ -348,7 +348,7 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
         .mayLoseNs(loss.nsOrNull())
         .mayLoseBytes(loss.bytesOrNull())
         .knownFlaws(
-            CrashRow.knownFlawsOf(losses.logs().rows(candidate.log().name()).toList()).orElse(null))
+            LossLabels.knownFlaws(losses.logs().rows(candidate.log().name()).toList()).orElse(null))
         .lossKnown(losses.inWords(candidate, requirement().crash()))
         .promiseBroken(losses.broken(candidate).isPresent())
         .replication(candidate.log().replication().map(on -> on.in(null).label()).orElse(null));

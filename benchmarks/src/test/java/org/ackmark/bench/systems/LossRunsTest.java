@@ -22,6 +22,7 @@ import org.ackmark.results.judge.crash.CrashClass;
 import org.ackmark.results.judge.crash.CrashControl;
 import org.ackmark.results.judge.crash.CrashRow;
 import org.ackmark.results.judge.crash.FailingState;
+import org.ackmark.results.judge.crash.WorstLoss;
 import org.ackmark.results.judge.systems.MeasuredSystems;
 import org.ackmark.results.judge.systems.SettingLoss;
 import org.ackmark.results.show.crash.SystemsTable;
@@ -103,7 +104,7 @@ class LossRunsTest {
       more++;
     }
     assertEquals(SettingLoss.RUNS - 2, more);
-    assertEquals("none", measured().losses().getFirst().words());
+    assertEquals(WorstLoss.Kind.NONE, measured().losses().getFirst().worst().kind());
     assertTrue(begin(Long.MAX_VALUE / 2).isEmpty(), "a complete setting is measured again");
   }
 

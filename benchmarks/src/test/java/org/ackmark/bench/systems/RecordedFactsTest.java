@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.ackmark.results.judge.crash.WorstLoss;
 import org.ackmark.results.judge.systems.MeasuredSystems;
 import org.ackmark.results.judge.systems.RunLoss;
 import org.ackmark.results.judge.systems.SettingLoss;
@@ -117,7 +118,7 @@ class RecordedFactsTest {
             .filter(each -> each.isPartOf(loss.setting()) && !each.damages())
             .filter(each -> !loss.runs().stream().allMatch(run -> allows(each, run)))
             .map(each -> each.title() + " lost more");
-    boolean torn = loss.words().equals(SettingLoss.TORN);
+    boolean torn = loss.worst().kind() == WorstLoss.Kind.TORN;
     boolean untold = (torn || loss.isBeyondDocumented()) && !tellsOfFindings(system);
     return Stream.concat(exceeded, Stream.of("no trap tells of a finding").filter(_ -> untold))
         .map(text -> system.name() + ": " + text);

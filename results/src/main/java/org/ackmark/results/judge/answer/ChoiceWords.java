@@ -88,7 +88,7 @@ record ChoiceWords(Tradeoffs main) {
   static Optional<String> beyondTest(Tradeoff row) {
     return covered(row)
         .flatMap(
-            it -> MeasuredLoad.beyond(it, List.of(MeasuredLoad.of(row.observations().getFirst()))))
+            it -> CoverageText.beyond(it, List.of(MeasuredLoad.of(row.observations().getFirst()))))
         .map(how -> row.title() + " " + how + ".");
   }
 }

@@ -15,8 +15,7 @@ public final class CoverageText {
 
   /** Also says how far these measurements went beyond the test. */
   public static String of(Coverage covered, List<MeasuredLoad> loads) {
-    return ofEach(Map.of("", covered))
-        + MeasuredLoad.beyond(covered, loads).map("; it "::concat).orElse("");
+    return ofEach(Map.of("", covered)) + beyond(covered, loads).map("; it "::concat).orElse("");
   }
 
   /** Returns what holds for every log of these rows; empty if none has a coverage. */
@@ -31,6 +30,24 @@ public final class CoverageText {
       failed.forEach(logs::remove);
     }
     return logs.isEmpty() ? Optional.empty() : Optional.of(ofEach(logs));
+  }
+
+  /** Says in a clause how far these loads went beyond a test; empty if they did not. */
+  public static Optional<String> beyond(Coverage tested, List<MeasuredLoad> loads) {
+    int inFlight = loads.stream().mapToInt(MeasuredLoad::inFlight).max().orElse(0);
+    int bytes = loads.stream().mapToInt(MeasuredLoad::recordBytes).max().orElse(0);
+    String more =
+        Phrases.joined(
+            " and ",
+            inFlight <= tested.maxInFlight()
+                ? ""
+                : "up to %s in flight (crash-tested with %s)"
+                    .formatted(Quantities.number(inFlight), tested.maxInFlight()),
+            bytes <= tested.maxRecordBytes()
+                ? ""
+                : "records of %s (crash-tested with %s)"
+                    .formatted(Quantities.size(bytes), Quantities.size(tested.maxRecordBytes())));
+    return more.isEmpty() ? Optional.empty() : Optional.of("was measured with " + more);
   }
 
   private static String ofEach(Map<String, Coverage> logs) {

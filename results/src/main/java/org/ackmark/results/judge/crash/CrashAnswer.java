@@ -1,16 +1,11 @@
 package org.ackmark.results.judge.crash;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.verdict.Evidence;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.judge.verdict.Verdict;
-import org.ackmark.results.model.Phrases;
-import org.ackmark.results.model.Quantities;
 
 /**
  * Judges a whole crash test from its rows. Immutable.
@@ -31,9 +26,9 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
   public Verdict verdict() {
     if (result.failures().stream().anyMatch(FailingState::fails)
         || result.rows().stream().anyMatch(CrashRow::fails)) {
-      return new Verdict.Failed(failure());
+      return new Verdict.Failed(new CrashAnswerText(result).failed());
     }
-    return Verdict.passIf(Needed.class, this::gap, tried());
+    return Verdict.passIf(Needed.class, this::gap, new CrashAnswerText(result).passed());
   }
 
   private Optional<Gap> gap(Needed needed) {
@@ -93,67 +88,5 @@ public record CrashAnswer(CrashResult result, Set<CrashClass> asked, boolean com
       }
     }
     return Optional.empty();
-  }
-
-  private String tried() {
-    List<String> logs = result.rows().stream().map(row -> row.log().variant()).distinct().toList();
-    String crashes =
-        result.rows().stream()
-            .filter(CrashRow::hasVerdict)
-            .map(CrashRow::crashClass)
-            .distinct()
-            .sorted()
-            .map(CrashClass::label)
-            .collect(Collectors.joining(", "));
-    String states =
-        "%s (%s) on %s"
-            .formatted(
-                Quantities.count(sum(CrashOutcome::statesDistinct), "crash state"),
-                crashes,
-                fileSystems());
-    if (result.hasCheck()) {
-      return "the check passed in all " + states;
-    }
-    Optional<String> known = CrashRow.knownFlawsOf(result.rows());
-    if (known.isPresent()) {
-      return "no new flaw showed in %s; %s".formatted(states, known.get());
-    }
-    long writes = result.counts(outcome -> outcome.acknowledgedRecords().max()).max().orElse(0);
-    boolean uncut = result.rows().stream().noneMatch(row -> row.cutsPower() && row.hasVerdict());
-    return "%s kept its guarantee in all %s, after up to %s%s"
-        .formatted(
-            logs.size() == 1 ? logs.getFirst() : "every log",
-            states,
-            Quantities.count(writes, "write"),
-            uncut ? "; power loss not tested" : "");
-  }
-
-  private String fileSystems() {
-    return Phrases.listed(
-        "and",
-        result.rows().stream()
-            .filter(CrashRow::hasVerdict)
-            .map(row ->
-                row.crashClass() == CrashClass.SIMULATED ? "a simulated disk" : row.fileSystem())
-            .distinct()
-            .toList());
-  }
-
-  private String failure() {
-    if (result.hasCheck()) {
-      return "the check failed in %s of %s"
-          .formatted(
-              Quantities.number(sum(CrashOutcome::failing)),
-              Quantities.count(sum(CrashOutcome::checked), "crash state"));
-    }
-    return Stream.concat(
-            result.rows().stream().filter(CrashRow::fails).map(row -> row.log().variant()),
-            result.failures().stream().filter(FailingState::fails).map(FailingState::variant))
-        .distinct()
-        .collect(Collectors.joining(", ", "the guarantee was violated by ", ""));
-  }
-
-  private long sum(ToLongFunction<CrashOutcome> count) {
-    return result.counts(count).sum();
   }
 }

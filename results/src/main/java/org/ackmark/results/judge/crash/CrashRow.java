@@ -2,11 +2,8 @@ package org.ackmark.results.judge.crash;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.ackmark.results.judge.verdict.Evidence;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.judge.verdict.Verdict;
@@ -87,7 +84,10 @@ public record CrashRow(
   /** Returns a row whose verdict compares the outcome with the log's guarantee. */
   public static CrashRow of(
       CrashedLog log, CrashClass crashClass, String fileSystem, CrashOutcome outcome) {
-    List<String> broken = broken(log, crashClass, outcome);
+    List<String> broken =
+        Breach.of(log, crashClass, outcome).stream()
+            .map(it -> LossLabels.breach(it, log.mayLose(crashClass), crashClass))
+            .toList();
     return new CrashRow(
         log,
         crashClass,
@@ -209,82 +209,10 @@ public record CrashRow(
     return broken() && knownFlaws == null;
   }
 
-  /** Says which crash broke the guarantee, and how; only for a {@link #broken} row. */
-  public String violation() {
-    return "%s on %s: %s".formatted(crashClass.happened(), fileSystem, reason);
-  }
-
-  /** Returns a phrase such as {@code known flaws: power:torn-tail}; there must be one. */
-  public String knownFlawsInWords() {
-    return knownFlawsOf(List.of(this)).orElseThrow();
-  }
-
-  /** Returns that phrase for several rows; empty if they have no known flaw. */
-  public static Optional<String> knownFlawsOf(List<CrashRow> rows) {
-    return rows.stream()
-        .flatMap(row -> Stream.ofNullable(row.knownFlaws))
-        .flatMap(List::stream)
-        .distinct()
-        .reduce((some, next) -> some + ", " + next)
-        .map("known flaws: "::concat);
-  }
-
   private static CrashVerdict implied(CrashedLog log, CrashClass crashClass, CrashOutcome outcome) {
-    if (!broken(log, crashClass, outcome).isEmpty()) {
+    if (!Breach.of(log, crashClass, outcome).isEmpty()) {
       return CrashVerdict.BROKEN;
     }
     return log.mayLose(crashClass).isLimited() ? CrashVerdict.KEPT : CrashVerdict.NO_PROMISE;
-  }
-
-  /** Returns a description of each violated guarantee. */
-  private static List<String> broken(CrashedLog log, CrashClass crash, CrashOutcome outcome) {
-    List<String> broken = new ArrayList<>();
-    if (log.hasCheck()) {
-      addStates(broken, outcome.failing() - outcome.lateStarts(), "the check failed");
-      addStates(broken, outcome.lateStarts(), "the check timed out");
-      return broken;
-    }
-    LossBound allowed = log.mayLose(crash);
-    if (!outcome.lostNothing() && allowed.isNothing()) {
-      String amount =
-          crash == CrashClass.SIMULATED // its number would only reflect the size of the test
-              ? "acknowledged records"
-              : "up to " + Quantities.count(outcome.lostRecords().max(), "acknowledged record");
-      broken.add("lost %s, but guarantees no loss".formatted(amount));
-    } else if (!outcome.lostNothing()) {
-      addBeyondWindow(broken, allowed, outcome);
-    }
-    addStates(broken, outcome.holes(), "a gap in the recovered records");
-    addStates(broken, outcome.phantoms(), "a phantom record");
-    addStates(broken, outcome.wrongBytes() - outcome.tornTails(), "a corrupt record");
-    addStates(broken, outcome.tornTails(), "a torn record after the acknowledged ones");
-    addStates(broken, outcome.refusedStarts() - outcome.lateStarts(), "a failed recovery");
-    addStates(broken, outcome.lateStarts(), "a recovery timeout");
-    return broken;
-  }
-
-  private static void addBeyondWindow(
-      List<String> broken, LossBound allowed, CrashOutcome outcome) {
-    Spread windowNs = outcome.lossWindowNs();
-    if (windowNs != null && windowNs.max() > allowed.ns()) {
-      broken.add(
-          "lost up to %s, but guarantees at most %s"
-              .formatted(Quantities.time(windowNs.max()), Quantities.time(allowed.ns())));
-    }
-
-    if (outcome.lostBytes().max() > allowed.bytes()) {
-      broken.add(
-          String.format(
-              Locale.ROOT,
-              "lost up to %,d bytes, but guarantees at most %,d",
-              outcome.lostBytes().max(),
-              allowed.bytes()));
-    }
-  }
-
-  private static void addStates(List<String> broken, long states, String found) {
-    if (states > 0) {
-      broken.add(found + " in " + Quantities.count(states, "state"));
-    }
   }
 }

@@ -3,9 +3,7 @@ package org.ackmark.results.judge.crash;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -74,35 +72,5 @@ public record GuaranteeViolation(String title, Optional<FailingState> state, boo
 
   private static Optional<Cause> firstCause(FailingState state) {
     return Optional.ofNullable(state.diagnosis()).flatMap(why -> why.proved().stream().findFirst());
-  }
-
-  /** Returns what is known about a state, as sentences under their headings, in reading order. */
-  public static Map<String, List<String>> facts(FailingState state) {
-    Map<String, List<String>> facts = new LinkedHashMap<>();
-    if (state.group() != null) {
-      facts.put("Group", List.of(state.group().name()));
-    }
-    facts.put("Found", List.of(state.found()));
-    facts.putAll(facts(state.diagnosis()));
-    return facts;
-  }
-
-  public static Map<String, List<String>> facts(Diagnosis why) {
-    Map<String, List<String>> facts = new LinkedHashMap<>();
-    if (why != null) {
-      facts.put(
-          "Cause",
-          why.proved().isEmpty() && why.unexplained() != null
-              ? List.of("not identified: " + why.unexplained())
-              : sentences(why.proved()));
-      facts.put("Dropped", why.droppedByFile());
-      facts.put("Unproved", sentences(why.suspected()));
-    }
-    facts.values().removeIf(List::isEmpty);
-    return facts;
-  }
-
-  private static List<String> sentences(List<Cause> causes) {
-    return causes.stream().map(Cause::sentence).toList();
   }
 }

@@ -1,12 +1,9 @@
 package org.ackmark.results.judge.crash;
 
-import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.model.Observation;
-import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Point;
-import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.ThreadKind;
 
 /**
@@ -45,23 +42,5 @@ public record MeasuredLoad(boolean thirdParty, ThreadKind threads, int inFlight,
         "the crash test saw no %s, which were measured"
             .formatted(threads.blocks() ? "blocking commits" : "callbacks"),
         again + ", with more --states");
-  }
-
-  /** Says in a clause how far these loads went beyond a test; empty if they did not. */
-  public static Optional<String> beyond(Coverage tested, List<MeasuredLoad> loads) {
-    int inFlight = loads.stream().mapToInt(MeasuredLoad::inFlight).max().orElse(0);
-    int bytes = loads.stream().mapToInt(MeasuredLoad::recordBytes).max().orElse(0);
-    String more =
-        Phrases.joined(
-            " and ",
-            inFlight <= tested.maxInFlight()
-                ? ""
-                : "up to %s in flight (crash-tested with %s)"
-                    .formatted(Quantities.number(inFlight), tested.maxInFlight()),
-            bytes <= tested.maxRecordBytes()
-                ? ""
-                : "records of %s (crash-tested with %s)"
-                    .formatted(Quantities.size(bytes), Quantities.size(tested.maxRecordBytes())));
-    return more.isEmpty() ? Optional.empty() : Optional.of("was measured with " + more);
   }
 }

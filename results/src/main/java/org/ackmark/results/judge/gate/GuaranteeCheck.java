@@ -12,6 +12,7 @@ import org.ackmark.results.judge.crash.CrashClass;
 import org.ackmark.results.judge.crash.CrashRow;
 import org.ackmark.results.judge.crash.CrashedLog;
 import org.ackmark.results.judge.crash.FailingState;
+import org.ackmark.results.judge.crash.LossLabels;
 import org.ackmark.results.judge.crash.MeasuredLoad;
 import org.ackmark.results.judge.verdict.CountedSyncs;
 import org.ackmark.results.judge.verdict.Evidence;
@@ -66,7 +67,7 @@ public record GuaranteeCheck(
     String limits =
         Phrases.joined(
             "; ",
-            CrashRow.knownFlawsOf(tests().toList()).map("no new flaw, only "::concat).orElse(""),
+            LossLabels.knownFlaws(tests().toList()).map("no new flaw, only "::concat).orElse(""),
             powerWasCut() ? "" : lesserEvidence() + "power loss not tested");
     return Optional.of(
         verdict instanceof Verdict.Passed passed && !limits.isEmpty()
@@ -116,7 +117,7 @@ public record GuaranteeCheck(
     return tests()
         .filter(row -> row.fails() && row.log().variant().equals(log))
         .findFirst()
-        .map(row -> row.violation() + example(row));
+        .map(row -> LossLabels.violation(row) + example(row));
   }
 
   /** Names the error, its group for the file of known flaws, and how to see it again. */

@@ -118,7 +118,7 @@ public record MeasuredSetting(
     return "lost when the power was cut: "
         + losses.stream()
             .map(each ->
-                each.shortly()
+                SettingLossText.shortly(each)
                     + " on "
                     + each.fileSystem()
                     + (Boolean.TRUE.equals(each.bundled()) ? " of another machine" : ""))

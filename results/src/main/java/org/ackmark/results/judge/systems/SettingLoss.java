@@ -2,20 +2,15 @@ package org.ackmark.results.judge.systems;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.crash.CrashClass;
 import org.ackmark.results.judge.crash.CrashControl;
-import org.ackmark.results.judge.crash.CrashOutcome;
 import org.ackmark.results.judge.crash.FailingState;
-import org.ackmark.results.judge.crash.LossLabels;
-import org.ackmark.results.judge.verdict.Evidence;
-import org.ackmark.results.judge.verdict.Gap;
-import org.ackmark.results.judge.verdict.Verdict;
+import org.ackmark.results.judge.crash.WorstLoss;
+import org.ackmark.results.judge.crash.WorstLoss.Kind;
 import org.ackmark.results.model.Checks;
-import org.ackmark.results.model.Quantities;
 
 /**
  * The accumulated crash test results for one storage system, durability setting and file system.
@@ -55,14 +50,6 @@ public record SettingLoss(
 
   /** The minimum number of states for a run without a loss to count. */
   public static final int STATES = 10;
-
-  public static final String DAMAGED = "damaged";
-
-  public static final String NO_START = "no start";
-
-  public static final String TOO_SLOW = "too slow";
-
-  public static final String TORN = "torn";
 
   private static final int MAX_FAILURES = 2;
 
@@ -131,102 +118,45 @@ public record SettingLoss(
     return runs.stream().anyMatch(documented::isExceededBy);
   }
 
-  private enum Needed implements Evidence {
-    ENOUGH_STATES
-  }
-
-  /** Judges runs that lost nothing. Only runs with a verdict, and so with controls, are stored. */
-  private Verdict withoutLoss() {
-    long states = runs.stream().mapToLong(RunLoss::states).sum();
-    return Verdict.passIf(
-        Needed.class,
-        needed ->
-            switch (needed) {
-              case ENOUGH_STATES ->
-                  Gap.unless(
-                      CrashOutcome.isConclusive(runs.size(), states),
-                      "too few crash states were tested",
-                      "continue with ackmark systems --measure");
-            },
-        "nothing was lost in " + Quantities.count(states, "crash state"));
-  }
-
-  /** Returns the worst loss in a word or two. */
-  public String words() {
+  /** Returns the worst of all runs. Only runs with a verdict, and so with controls, are stored. */
+  public WorstLoss worst() {
     if (lostNothing()) {
-      return withoutLoss().passed() ? LossLabels.NONE : LossLabels.TOO_FEW;
+      return WorstLoss.ofNothing(runs.size(), runs.stream().mapToLong(RunLoss::states).sum());
     }
     if (max(RunLoss::wrong) > 0) {
-      return DAMAGED;
+      return new WorstLoss(Kind.DAMAGED);
     }
     // A refused start reads as if a repair might bring everything back.
     if (max(RunLoss::refused) > 0 && !lostWholeRun()) {
-      return max(run -> run.refused() - run.late()) > 0 ? NO_START : TOO_SLOW;
+      return new WorstLoss(
+          max(run -> run.refused() - run.late()) > 0 ? Kind.NO_START : Kind.TOO_SLOW);
     }
-    return keptAcknowledged() ? TORN : amount();
+    return keptAcknowledged() ? new WorstLoss(Kind.TORN) : amount();
   }
 
   /**
    * Returns the largest loss. It is a time only if a time is documented, since it otherwise depends
    * on the client's pace.
    */
-  private String amount() {
+  WorstLoss amount() {
     if (lostWholeRun()) {
-      return LossLabels.ALL_OF_THE_RUN;
+      return new WorstLoss(Kind.WHOLE_RUN);
     }
     if (!documented.bound().isLimited() && runs.stream().anyMatch(run -> run.lostWhole() == null)) {
-      return LossLabels.UNBOUNDED; // no limit is documented, and the runs could not show one
+      return new WorstLoss(Kind.UNBOUNDED); // no limit is documented, and no run could show one
     }
-    return isTimed()
-        ? LossLabels.timeSpan(
+    return max(RunLoss::lostNs) > 0 && documented.mostNs() != null
+        ? WorstLoss.ofTime(
             max(RunLoss::lostNs),
             runs.stream().anyMatch(run -> run.losing() > 0 && run.methodVersion() == null))
-        : Quantities.count(max(RunLoss::lostCommits), "commit");
+        : new WorstLoss(Kind.COMMITS, max(RunLoss::lostCommits));
   }
 
   private boolean lostWholeRun() {
     return runs.stream().anyMatch(run -> Boolean.TRUE.equals(run.lostWhole()));
   }
 
-  private boolean isTimed() {
-    return max(RunLoss::lostNs) > 0 && documented.mostNs() != null;
-  }
-
-  /** Returns the worst loss with the number of runs: {@code none (30 runs)}. */
-  public String shortly() {
-    return "%s (%s)".formatted(words(), Quantities.count(runs.size(), "run"));
-  }
-
   private long max(ToLongFunction<RunLoss> value) {
     return runs.stream().mapToLong(value).max().orElse(0);
-  }
-
-  /** Returns each kind of failure and the number of runs in which it occurred. */
-  public String sentence() {
-    List<String> parts = new ArrayList<>();
-    addPart(parts, "lost data", " (" + worstLoss() + ")", RunLoss::losing);
-    addPart(parts, "was damaged", "", RunLoss::wrong);
-    addPart(parts, "failed to restart", "", run -> run.refused() - run.late());
-    addPart(parts, "did not recover in time", "", RunLoss::late);
-    addPart(parts, "recovered an incomplete, unacknowledged write", "", RunLoss::torn);
-    return String.join(", and ", parts);
-  }
-
-  private String worstLoss() {
-    String amount = amount();
-    return switch (amount) {
-      case LossLabels.ALL_OF_THE_RUN -> "at worst, most or all commits";
-      case LossLabels.UNBOUNDED -> "with no known limit";
-      default -> "at worst " + amount + (isTimed() ? " of commits" : "");
-    };
-  }
-
-  private void addPart(
-      List<String> parts, String what, String detail, ToLongFunction<RunLoss> states) {
-    long count = runs.stream().filter(run -> states.applyAsLong(run) > 0).count();
-    if (count > 0) {
-      String total = Quantities.count(runs.size(), "run");
-      parts.add("%s in %s of %s%s".formatted(what, Quantities.number(count), total, detail));
-    }
   }
 }

@@ -9,6 +9,7 @@ import org.ackmark.results.judge.crash.CrashClass;
 import org.ackmark.results.judge.crash.CrashRow;
 import org.ackmark.results.judge.crash.CrashedLog;
 import org.ackmark.results.judge.crash.LossBound;
+import org.ackmark.results.judge.crash.LossLabels;
 import org.ackmark.results.judge.crash.Losses;
 import org.ackmark.results.judge.crash.MeasuredLoad;
 import org.ackmark.results.judge.crash.ReplicaLoss;
@@ -122,10 +123,11 @@ final class RowTests {
         .map(row -> {
           long states = row.outcome().statesDistinct();
           if (row.knownFlaws() != null) {
-            return with(claim, Check.FLAWED, states, row.knownFlawsInWords());
+            return with(
+                claim, Check.FLAWED, states, LossLabels.knownFlaws(List.of(row)).orElseThrow());
           }
           if (row.broken()) {
-            return with(claim, Check.BROKEN, states, row.violation());
+            return with(claim, Check.BROKEN, states, LossLabels.violation(row));
           }
           boolean untimed = claim.maxNs() != null && row.crashClass() == CrashClass.SIMULATED;
           return with(claim, Check.CONFIRMED, states, untimed ? TIME_UNTESTED : claim.caveat())

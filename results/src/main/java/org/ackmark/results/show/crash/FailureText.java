@@ -1,7 +1,9 @@
 package org.ackmark.results.show.crash;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.results.judge.crash.Cause;
 import org.ackmark.results.judge.crash.CrashResult;
 import org.ackmark.results.judge.crash.Diagnosis;
 import org.ackmark.results.judge.crash.FailingState;
@@ -29,7 +31,7 @@ public final class FailureText {
         FailingState state = broken.state().get();
         boolean said = state.diagnosis() == null && title.endsWith(state.found());
         if (!broken.repeated() && !said) {
-          text.add(listed(GuaranteeViolation.facts(state)));
+          text.add(listed(facts(state)));
         }
         text.line("  " + state.replay());
       }
@@ -44,7 +46,7 @@ public final class FailureText {
 
   /** Returns only why a state violated its guarantee, indented. */
   public static List<String> causes(Diagnosis why, TableStyle style) {
-    return listed(GuaranteeViolation.facts(why)).lines(style);
+    return listed(facts(why)).lines(style);
   }
 
   /** Returns sentences beside their headings. */
@@ -56,5 +58,35 @@ public final class FailureText {
       }
     });
     return text;
+  }
+
+  /** Returns what is known about a state, as sentences under their headings, in reading order. */
+  public static Map<String, List<String>> facts(FailingState state) {
+    Map<String, List<String>> facts = new LinkedHashMap<>();
+    if (state.group() != null) {
+      facts.put("Group", List.of(state.group().name()));
+    }
+    facts.put("Found", List.of(state.found()));
+    facts.putAll(facts(state.diagnosis()));
+    return facts;
+  }
+
+  private static Map<String, List<String>> facts(Diagnosis why) {
+    Map<String, List<String>> facts = new LinkedHashMap<>();
+    if (why != null) {
+      facts.put(
+          "Cause",
+          why.proved().isEmpty() && why.unexplained() != null
+              ? List.of("not identified: " + why.unexplained())
+              : sentences(why.proved()));
+      facts.put("Dropped", why.droppedByFile());
+      facts.put("Unproved", sentences(why.suspected()));
+    }
+    facts.values().removeIf(List::isEmpty);
+    return facts;
+  }
+
+  private static List<String> sentences(List<Cause> causes) {
+    return causes.stream().map(Cause::sentence).toList();
   }
 }

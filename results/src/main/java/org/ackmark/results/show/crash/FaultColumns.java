@@ -5,6 +5,7 @@ import java.util.function.Function;
 import org.ackmark.results.judge.crash.CrashClass;
 import org.ackmark.results.judge.systems.MeasuredSetting;
 import org.ackmark.results.judge.systems.SettingLoss;
+import org.ackmark.results.judge.systems.SettingLossText;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
 
@@ -44,7 +45,7 @@ final class FaultColumns {
   static String withRuns(MeasuredSetting setting, CrashClass fault) {
     return setting
         .after(fault)
-        .map(loss -> loss.shortly() + " on " + loss.fileSystem())
+        .map(loss -> SettingLossText.shortly(loss) + " on " + loss.fileSystem())
         .orElse(NOT_TRIED);
   }
 }

@@ -18,6 +18,7 @@ import org.ackmark.results.judge.crash.CrashResult;
 import org.ackmark.results.judge.crash.CrashRow;
 import org.ackmark.results.judge.crash.CrashedLog;
 import org.ackmark.results.judge.crash.LossLabels;
+import org.ackmark.results.judge.crash.WorstLoss;
 import org.ackmark.results.model.Mark;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Quantities;
@@ -139,6 +140,11 @@ public final class LossTable {
     return lines;
   }
 
+  private boolean shows(WorstLoss.Kind kind) {
+    return result.rows().stream()
+        .anyMatch(row -> row.hasVerdict() && WorstLoss.of(row).kind() == kind);
+  }
+
   private void addLegend() {
     text.space().faint("Each cell is the worst of its crash states:");
     define(
@@ -149,16 +155,16 @@ public final class LossTable {
     if (outcomes().anyMatch(CrashOutcome::lostAWholeRun)) {
       define(LossLabels.ALL_OF_RUN, LossLabels.ALL_OF_RUN_MEANING);
     }
-    if (result.rows().stream().anyMatch(LossLabels::isUnbounded)) {
+    if (shows(WorstLoss.Kind.UNBOUNDED)) {
       define(LossLabels.UNBOUNDED, "The loss has no limit: a longer run would have lost more.");
     }
-    if (result.rows().stream().anyMatch(LossLabels::isScaledDown)) {
+    if (shows(WorstLoss.Kind.SCALED_DOWN)) {
       define(
           LossLabels.BOUNDED,
           "The log lost records, but stayed within its byte limit, which the simulation scales"
               + " down. Time is not simulated.");
     }
-    if (CrashRow.knownFlawsOf(result.rows()).isPresent()) {
+    if (LossLabels.knownFlaws(result.rows()).isPresent()) {
       define(LossLabels.FLAWED, "The log has known flaws, but no other showed.");
     }
     if (result.rows().stream().anyMatch(CrashRow::fails)) {

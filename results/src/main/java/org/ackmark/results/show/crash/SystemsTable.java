@@ -7,10 +7,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.crash.CrashOutcome;
 import org.ackmark.results.judge.crash.LossLabels;
+import org.ackmark.results.judge.crash.WorstLoss;
 import org.ackmark.results.judge.systems.DocumentedLoss;
 import org.ackmark.results.judge.systems.MeasuredSetting;
 import org.ackmark.results.judge.systems.SettingCost;
 import org.ackmark.results.judge.systems.SettingLoss;
+import org.ackmark.results.judge.systems.SettingLossText;
 import org.ackmark.results.model.Groups;
 import org.ackmark.results.model.Mark;
 import org.ackmark.results.model.Phrases;
@@ -179,11 +181,10 @@ public final class SystemsTable {
   }
 
   private static String lost(SettingLoss loss) {
-    String words = loss.words();
-    return switch (words) {
-      case LossLabels.ALL_OF_THE_RUN -> LossLabels.ALL_OF_RUN; // three must fit side by side
-      case LossLabels.TOO_FEW, LossLabels.UNBOUNDED -> words;
-      default -> words + (loss.isFull() ? "" : UNFINISHED);
+    WorstLoss worst = loss.worst();
+    return switch (worst.kind()) {
+      case WHOLE_RUN, TOO_FEW, UNBOUNDED -> LossLabels.cell(worst);
+      default -> LossLabels.cell(worst) + (loss.isFull() ? "" : UNFINISHED);
     };
   }
 
@@ -208,7 +209,7 @@ public final class SystemsTable {
             loss.documented().predicate(),
             loss.kernel(),
             losses.stream()
-                .map(each -> each.fileSystem() + ", it " + each.sentence())
+                .map(each -> each.fileSystem() + ", it " + SettingLossText.sentence(each))
                 .collect(Collectors.joining(". On ")));
   }
 
@@ -253,15 +254,15 @@ public final class SystemsTable {
     defineIfShown(LossLabels.ALL_OF_RUN, LossLabels.ALL_OF_RUN_MEANING);
     defineIfShown(LossLabels.UNBOUNDED, "The system lost commits, and no limit is documented.");
     defineIfShown(
-        SettingLoss.TORN,
+        LossLabels.TORN,
         "All acknowledged commits survived, but so did part of an unacknowledged write. That breaks"
             + " no promise of durability.");
-    defineIfShown(SettingLoss.TOO_SLOW, "The system did not recover within the time limit.");
+    defineIfShown(LossLabels.TOO_SLOW, "The system did not recover within the time limit.");
     defineIfShown(
-        SettingLoss.NO_START,
+        LossLabels.NO_START,
         "The system refused to open its files. A repair may recover all commits.");
     defineIfShown(
-        SettingLoss.DAMAGED, "Recovered data had gaps or wrong values, or lost a later commit.");
+        LossLabels.DAMAGED, "Recovered data had gaps or wrong values, or lost a later commit.");
     defineIfShown(
         UNFINISHED,
         "Fewer than %s runs; further runs may show a larger loss.".formatted(SettingLoss.RUNS));
@@ -366,6 +367,7 @@ public final class SystemsTable {
   }
 
   private static String withRuns(MeasuredSetting setting, String fileSystem) {
-    return qualified(setting, setting.loss(fileSystem).map(SettingLoss::shortly).orElse(MISSING));
+    return qualified(
+        setting, setting.loss(fileSystem).map(SettingLossText::shortly).orElse(MISSING));
   }
 }

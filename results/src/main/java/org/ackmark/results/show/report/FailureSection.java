@@ -36,7 +36,7 @@ final class FailureSection {
   }
 
   private static void explain(Element section, String id, FailingState state) {
-    Document facts = FailureText.listed(GuaranteeViolation.facts(state));
+    Document facts = FailureText.listed(FailureText.facts(state));
     String out = state.replay().contains("<out>") ? " (<out> is the results directory)" : "";
     section.add(HtmlText.of(facts.beside("Reproduce", "`" + state.replay() + "`" + out)));
     Diagnosis why = state.diagnosis();

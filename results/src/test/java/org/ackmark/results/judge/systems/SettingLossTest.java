@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import org.ackmark.results.judge.crash.CrashOutcome;
+import org.ackmark.results.judge.crash.LossLabels;
+import org.ackmark.results.judge.crash.WorstLoss.Kind;
 import org.junit.jupiter.api.Test;
 
 class SettingLossTest {
@@ -45,7 +47,7 @@ class SettingLossTest {
   private static String timed(Integer method) {
     DocumentedLoss second = new DocumentedLoss("1 s", null, 1_000_000_000L, false, "manual");
     RunLoss run = new RunLoss(Instant.EPOCH, 3, 2, 0, 0L, 0L, 0L, 339, 32_000_000, false, method);
-    return SystemsSamples.loss("a = b", second, List.of(run)).words();
+    return LossLabels.words(SystemsSamples.loss("a = b", second, List.of(run)).worst());
   }
 
   private static String unlimited(Boolean lostWhole) {
@@ -63,7 +65,7 @@ class SettingLossTest {
             32_000_000,
             lostWhole,
             CrashOutcome.METHOD_VERSION);
-    return SystemsSamples.loss("a = b", late, List.of(run)).words();
+    return LossLabels.words(SystemsSamples.loss("a = b", late, List.of(run)).worst());
   }
 
   @Test
@@ -90,7 +92,7 @@ class SettingLossTest {
   void shouldShowTheWorstRun() {
     DocumentedLoss window = new DocumentedLoss("600ms", null, 600_000_000L, false, "manual");
     List<RunLoss> within = List.of(SystemsSamples.run(0, 0), SystemsSamples.run(90, 600));
-    assertEquals("600 ms", SystemsSamples.loss("a = b", window, within).words());
+    assertEquals("600 ms", LossLabels.words(SystemsSamples.loss("a = b", window, within).worst()));
     assertFalse(SystemsSamples.loss("a = b", window, within).isBeyondDocumented());
     List<RunLoss> beyond = List.of(SystemsSamples.run(90, 601), SystemsSamples.run(0, 0));
     assertTrue(SystemsSamples.loss("a = b", window, beyond).isBeyondDocumented());
@@ -101,7 +103,7 @@ class SettingLossTest {
     DocumentedLoss warned = new DocumentedLoss("writeback", null, null, true, "manual");
     DocumentedLoss late = new DocumentedLoss("writeback", null, null, false, "manual");
     List<RunLoss> damaged = List.of(SystemsSamples.damaged());
-    assertEquals("damaged", SystemsSamples.loss("a = b", warned, damaged).words());
+    assertEquals(Kind.DAMAGED, SystemsSamples.loss("a = b", warned, damaged).worst().kind());
     assertFalse(SystemsSamples.loss("a = b", warned, damaged).isBeyondDocumented());
     assertTrue(SystemsSamples.loss("a = b", late, damaged).isBeyondDocumented());
   }
@@ -113,14 +115,15 @@ class SettingLossTest {
     RunLoss refused =
         new RunLoss(Instant.EPOCH, 11, 0, 1, 1L, 0L, 0L, 0, 0, false, CrashOutcome.METHOD_VERSION);
     assertEquals(
-        "too slow", SystemsSamples.loss("a = b", SystemsSamples.NOTHING, List.of(late)).words());
+        Kind.TOO_SLOW,
+        SystemsSamples.loss("a = b", SystemsSamples.NOTHING, List.of(late)).worst().kind());
     SettingLoss loss =
         SystemsSamples.loss(
             "a = b", SystemsSamples.NOTHING, List.of(refused, refused, SystemsSamples.run(1, 0)));
-    assertEquals("no start", loss.words());
+    assertEquals(Kind.NO_START, loss.worst().kind());
     assertEquals(
         "lost data in 1 of 3 runs (at worst 1 commit), and failed to restart in 2 of 3 runs",
-        loss.sentence());
+        SettingLossText.sentence(loss));
     RunLoss lostAll =
         new RunLoss(Instant.EPOCH, 11, 9, 0, 0L, 0L, 0L, 300, 0, true, CrashOutcome.METHOD_VERSION);
     assertEquals("all of the run", words(refused, lostAll));
@@ -136,6 +139,7 @@ class SettingLossTest {
   }
 
   private static String words(RunLoss... runs) {
-    return SystemsSamples.loss("a = b", SystemsSamples.NOTHING, List.of(runs)).words();
+    return LossLabels.words(
+        SystemsSamples.loss("a = b", SystemsSamples.NOTHING, List.of(runs)).worst());
   }
 }
