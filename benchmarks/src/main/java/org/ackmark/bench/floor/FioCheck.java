@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.ackmark.bench.engine.DiskSpeed;
 import org.ackmark.bench.floor.FioReport.FioComparison;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.probe.Floor;
@@ -42,8 +43,13 @@ record FioCheck(Path directory, Disk disk, long sliceMs, int pairs) {
 
   static ProbeEstimate estimate(long sliceMs) {
     long timeNs = 2L * PAIRS * JOBS.size() * sliceMs * 1_000_000;
+    long likelyBytes = (long) (timeNs / DiskSpeed.TYPICAL.syncNs()) * 4096; // a page for each sync
     return new ProbeEstimate(
-        "the disk with both the probe and fio (if installed)", timeNs, null, 2 * FILE_BYTES);
+        "the disk with both the probe and fio (if installed)",
+        timeNs,
+        null,
+        likelyBytes,
+        2 * FILE_BYTES);
   }
 
   /** Measures pairs of slices for two jobs of 4 KiB; throws if a write of the probe fails. */

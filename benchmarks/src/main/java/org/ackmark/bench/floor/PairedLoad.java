@@ -1,6 +1,9 @@
 package org.ackmark.bench.floor;
 
 import org.ackmark.bench.measure.ClosedLoop;
+import org.ackmark.bench.profile.Benchmark;
+import org.ackmark.bench.profile.Parameter;
+import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.ThreadKind;
@@ -20,6 +23,12 @@ record PairedLoad(LogSpec log, ThreadKind kind, int writers, int recordBytes) {
   /** Returns whether a commit's time can be split, which needs replicas that sync. */
   boolean hasParts() {
     return log.replication().isPresent() && log.level() == Level.SYNCED;
+  }
+
+  Point point() {
+    return Point.of(log, Benchmark.COMMIT, kind)
+        .with(Parameter.WRITERS, writers)
+        .with(Parameter.RECORD_BYTES, recordBytes);
   }
 
   ClosedLoop loop(int inFlight) {

@@ -2,15 +2,20 @@ package org.ackmark.bench.floor;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.ackmark.bench.command.OptionValues;
 import org.ackmark.bench.command.Terminal;
 import org.ackmark.bench.command.TypedOptions;
+import org.ackmark.bench.engine.DiskSpeed;
+import org.ackmark.bench.engine.Pace;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.doctor.WorkDirectory;
 import org.ackmark.bench.machine.probe.DirectTrial;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.profile.Change;
+import org.ackmark.bench.profile.LoadSubjects;
 import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Protocol;
 import org.ackmark.bench.replicas.spec.Replication;
@@ -19,6 +24,9 @@ import org.ackmark.results.model.ThreadKind;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.io.PosixDisk;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /**
@@ -30,6 +38,7 @@ final class PairedOptions {
   private static final int MIN_PAIRS = 4; // fewer pairs give no useful quartiles
   private static final int MAX_COUNT = 10_000; // of writers, and of pairs
   private static final long MAX_GROUP_BYTES = 16L << 20;
+  private static final String[] OF_REPLICAS = {"--quorum", "--level", "--processes"};
 
   @Option(
       names = "--variant",
@@ -71,25 +80,41 @@ final class PairedOptions {
   @Option(
       names = "--replication",
       description =
-          "With --variant: replication setup, such as log-3-2-2-synced-processes. The baseline is"
-              + " then the time for one network round trip in which all replicas sync in parallel."
-              + " The log's commit latency is split into network, sync and queueing time.")
+          "With --variant: --quorum, --level and --processes in one word, such as"
+              + " log-3-2-2-synced-processes.")
   private String replication;
+
+  /** Leaves only those options of replicas for which raw writes can be measured. */
+  static final class OnlyLocalReplicas implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec command) {
+      command.mixins().get("replicas").options().stream()
+          .map(OptionSpec::longestName)
+          .filter(name -> !List.of(OF_REPLICAS).contains(name))
+          .forEach(name -> command.remove(command.findOption(name)));
+      return command;
+    }
+  }
 
   /** Returns whether a variant was named. Fails if not, and an option was given that needs one. */
   boolean asked(TypedOptions typed) {
     if (variant == null) {
       String why = "needs --variant NAME, because it applies only when a log is measured";
       typed.refuse(why, "--writers", "--threads", "--pairs", "--record-bytes", "--replication");
+      typed.refuse(why, OF_REPLICAS);
     } else {
       typed.refuse(
           "can't be combined with --variant; remove one of the options", "--time", "--verify");
+      if (replication != null) {
+        typed.refuse("is part of --replication; give only one of them", OF_REPLICAS);
+      }
       typed.ignore("--variant replaces the usual probes", "--no-network");
     }
     return variant != null;
   }
 
-  PairedLoad load() {
+  /** Takes the options of replicas as changes of a profile. */
+  PairedLoad load(List<Change> replicas) {
     OptionValues.within("--writers", writers, 1, MAX_COUNT);
     OptionValues.within("--pairs", pairs, MIN_PAIRS, MAX_COUNT);
     long recordBytes = OptionValues.read("--record-bytes", record, Quantity::bytes);
@@ -101,16 +126,43 @@ final class PairedOptions {
     }
     Optional<Replication> floored =
         Optional.ofNullable(replication)
-            .map(text -> OptionValues.read("--replication", text, PairedOptions::floored));
+            .map(text -> OptionValues.read("--replication", text, PairedOptions::floored))
+            .or(() -> replicatedBy(replicas));
     return new PairedLoad(
         LogSpec.of(WalOptions.of(variant)).on(floored), threads, writers, (int) recordBytes);
   }
 
+  private Optional<Replication> replicatedBy(List<Change> changes) {
+    // Without --quorum, --processes implies several majorities, of which the last has them all.
+    List<Change> replicas =
+        changes.stream()
+            .map(it ->
+                it.typed().startsWith("--processes")
+                    ? Change.of(it.typed(), it.key(), it.texts().getLast())
+                    : it)
+            .toList();
+    List<LogSpec> logs =
+        LoadSubjects.named(
+            List.of(variant.label()), List.of(), replicas, List.of(), Optional.empty());
+    if (logs.size() > 1
+        || !logs.getFirst().replication().stream().allMatch(PairedOptions::hasFloor)) {
+      throw new UsageException(
+          "probe measures one quorum of at least 2 replicas at one level, such as --quorum '2 of"
+              + " 3'");
+    }
+    return logs.getFirst().replication();
+  }
+
+  private static boolean hasFloor(Replication on) {
+    return on.protocol() == Protocol.LOG
+        && on.quorum().n() > 1
+        && on.placement() != Placement.ONE_PROCESS
+        && on.placement() != Placement.HOSTS;
+  }
+
   private static Replication floored(String label) {
     return Replication.parse(label, Placement.DEFAULT)
-        .filter(each -> each.protocol() == Protocol.LOG && each.quorum().n() > 1)
-        .filter(each ->
-            each.placement() != Placement.ONE_PROCESS && each.placement() != Placement.HOSTS)
+        .filter(PairedOptions::hasFloor)
         .orElseThrow(() ->
             new IllegalArgumentException(
                 label
@@ -121,11 +173,14 @@ final class PairedOptions {
 
   ProbeEstimate estimate(PairedLoad load) {
 
+    long timeNs = PairedRun.durationNs(load, pairs, SLICE_NS);
+    Pace pace = new Pace(load.point(), DiskSpeed.TYPICAL);
     return new ProbeEstimate(
         "%s against raw writes and syncs, in %s pairs of time slices"
             .formatted(load.variant().label(), pairs),
-        PairedRun.durationNs(load, pairs, SLICE_NS),
+        timeNs,
         null,
+        (long) pace.bytes(pace.capacityPerSecond(), (double) timeNs),
         Sides.occupiedBytes(load));
   }
 

@@ -7,7 +7,9 @@ import java.util.stream.Stream;
 import org.ackmark.bench.command.DirectoryOption;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.OptionValues;
+import org.ackmark.bench.command.ReplicationOptions;
 import org.ackmark.bench.command.ResultCommand;
+import org.ackmark.bench.command.TunedOption;
 import org.ackmark.bench.input.Quantity;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.SyncPath;
@@ -34,12 +36,13 @@ import picocli.CommandLine.Option;
     description =
         "Measure the disk's write-and-sync latency for each I/O method, and the network round-trip"
             + " time. Takes about 25 s.",
+    modelTransformer = PairedOptions.OnlyLocalReplicas.class,
     exitCodeList = {"0:measured", "3:with --verify, fio did not confirm the results"},
     footer = {
       "",
       "Example: ackmark probe --dir /mnt/disk/ackmark-data --verify",
       "         ackmark probe --variant group --writers 64",
-      "         ackmark probe --variant group --replication log-3-2-2-synced-processes"
+      "         ackmark probe --variant group --processes 3"
     })
 public final class ProbeCommand extends ResultCommand {
   private static final long FIO_SLICE_MS = 500;
@@ -50,6 +53,7 @@ public final class ProbeCommand extends ResultCommand {
   @Mixin private DirectoryOption directory;
 
   @Mixin private PairedOptions paired;
+  @Mixin private ReplicationOptions replicas;
 
   @Option(
       names = "--time",
@@ -76,7 +80,10 @@ public final class ProbeCommand extends ResultCommand {
         time == null
             ? ProbePlan.standard()
             : OptionValues.read("--time", time, ProbeCommand::planOf);
-    PairedLoad load = paired.asked(typed()) ? paired.load() : null;
+    PairedLoad load =
+        paired.asked(typed())
+            ? paired.load(replicas.changes(new TunedOption(), /* majorities= */ true))
+            : null;
     if (verify) {
       typed().ignore("--verify replaces the usual probes", "--time", "--no-network");
     }
@@ -106,6 +113,7 @@ public final class ProbeCommand extends ResultCommand {
             + (noNetwork ? "" : ", and the network"),
         plan.durationNs() + (noNetwork ? 0 : NETWORK_NS),
         plan.writtenBytes(),
+        null,
         plan.occupiedBytes());
   }
 

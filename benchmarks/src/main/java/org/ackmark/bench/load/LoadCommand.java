@@ -1,6 +1,7 @@
 package org.ackmark.bench.load;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.Sharding;
+import org.ackmark.results.judge.answer.LoadAnswer;
 import org.ackmark.results.model.RunStatus;
 import org.ackmark.results.model.Slo;
 import org.ackmark.wal.spi.LogProvider;
@@ -136,9 +138,7 @@ public final class LoadCommand extends RecordingCommand {
     }
     requireOpening(plan.subjects().stream().flatMap(each -> each.provider().stream()).toList());
     return record(
-        plan.session(),
-        load,
-        recorded -> ended(load.outcome(recorded.run().status(), recorded.results().path())));
+        plan.session(), load, recorded -> ended(load.outcome(), recorded.results().path()));
   }
 
   private LoadCommand asked() {
@@ -192,15 +192,18 @@ public final class LoadCommand extends RecordingCommand {
     return subjects.stream().flatMap(log -> shardings.stream().map(it -> it.of(log))).toList();
   }
 
-  private ExitCode ended(LoadOutcome outcome) {
-    EndedRun run = EndedRun.read(outcome.results(), outcome.plan().session().command());
-    return end(run, new Ending(run.unlessBroken(code(outcome)), LoadJson.of(run, outcome), NAME));
+  private ExitCode ended(LoadOutcome outcome, Path results) {
+    EndedRun run = EndedRun.read(results, outcome.plan().session().command());
+    return end(run, new Ending(run.unlessBroken(code(run)), LoadJson.of(run, outcome), NAME));
   }
 
-  private static ExitCode code(LoadOutcome outcome) {
-    if (outcome.status() != RunStatus.COMPLETE || outcome.answer().missedGivenRate()) {
-      return outcome.status() == RunStatus.INTERRUPTED ? ExitCode.INTERRUPTED : ExitCode.FAILED;
+  private static ExitCode code(EndedRun run) {
+    if (run.status() != RunStatus.COMPLETE) {
+      return ExitCode.of(run.status());
     }
-    return ExitCode.of(outcome.objective());
+    LoadAnswer answer = LoadAnswer.of(run.stored().run(), run.observations());
+    return answer.missedGivenRate()
+        ? ExitCode.FAILED
+        : ExitCode.of(answer.outcome(run.sections().background()));
   }
 }

@@ -1,33 +1,10 @@
 package org.ackmark.bench.load;
 
-import java.nio.file.Path;
 import java.util.List;
-import org.ackmark.results.judge.answer.BackgroundComparison;
-import org.ackmark.results.judge.answer.LoadAnswer;
-import org.ackmark.results.judge.tradeoff.LoadNames;
 import org.ackmark.results.model.Objective;
-import org.ackmark.results.model.Objective.Outcome;
-import org.ackmark.results.model.Observation;
-import org.ackmark.results.model.RunStatus;
 
-/**
- * The results of an {@code ackmark load} run, for all measured logs.
- *
- * @param status whether the run is complete
- * @param results directory of the results
- */
-record LoadOutcome(
-    LoadPlan plan,
-    RunStatus status,
-    Path results,
-    List<VariantOutcome> variants,
-    List<Observation> observations,
-    List<BackgroundComparison> background) {
-
-  LoadAnswer answer() {
-    return new LoadAnswer(names(), objectives(), observations);
-  }
-
+/** What the search of each log has found. The run stores it as its {@link #objectives}. */
+record LoadOutcome(LoadPlan plan, List<VariantOutcome> variants) {
   List<Objective> objectives() {
     boolean sizes = plan.recordSizes().size() > 1;
     return variants.stream().flatMap(it -> it.objective(name(it), sizes).stream()).toList();
@@ -40,13 +17,5 @@ record LoadOutcome(
         .map(it -> plan.names().of(it.stored()))
         .findFirst()
         .orElseThrow();
-  }
-
-  private LoadNames names() {
-    return LoadNames.of(plan.names().profile(), observations);
-  }
-
-  Outcome objective() {
-    return answer().outcome(background);
   }
 }

@@ -1,7 +1,6 @@
 package org.ackmark.bench.load;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,14 +13,10 @@ import org.ackmark.bench.session.MeasurementMethod;
 import org.ackmark.bench.session.ProgressLine;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.bench.session.UsualConditions;
-import org.ackmark.results.judge.answer.BackgroundComparison;
 import org.ackmark.results.judge.tradeoff.LoadNames;
 import org.ackmark.results.judge.tradeoff.RoundRates;
 import org.ackmark.results.judge.verdict.Gap;
 import org.ackmark.results.judge.verdict.SyncDoubts;
-import org.ackmark.results.model.Finding;
-import org.ackmark.results.model.Observation;
-import org.ackmark.results.model.RunStatus;
 
 /**
  * Runs an open-loop load test: measures each log at several target rates. With several blocks, the
@@ -31,7 +26,6 @@ public final class LoadSession extends RateExperiment {
 
   private final LoadPlan plan;
   private final List<LoadRow> rows = new ArrayList<>();
-  private List<Finding> findings = List.of();
 
   public LoadSession(LoadPlan plan) {
     super(plan);
@@ -39,21 +33,11 @@ public final class LoadSession extends RateExperiment {
   }
 
   /** Returns what the load has found so far. */
-  public LoadOutcome outcome(RunStatus status, Path results) {
-    List<Observation> observations = observations();
-    UsualConditions usual = UsualConditions.of(observations);
-    List<VariantOutcome> judged =
-        rows.stream()
-            .filter(row -> row.isMeasured())
-            .map(row -> row.outcome().marked(usual))
-            .toList();
+  LoadOutcome outcome() {
+    UsualConditions usual = UsualConditions.of(observations());
     return new LoadOutcome(
         plan,
-        status,
-        results,
-        judged,
-        observations,
-        BackgroundComparison.in(observations, findings));
+        rows.stream().filter(LoadRow::isMeasured).map(row -> row.outcome().marked(usual)).toList());
   }
 
   @Override
@@ -73,8 +57,7 @@ public final class LoadSession extends RateExperiment {
     int rates = plan.searches() ? 0 : plan.rows().size() * estimate.loadsPerRow();
     ProgressLine progress = new ProgressLine(recording.console(), rates, estimate.timeNs());
 
-    findings = recording.results().findings();
-    Optional<Gap> dropped = SyncDoubts.of(findings).dropped();
+    Optional<Gap> dropped = SyncDoubts.of(recording.results()).dropped();
     LoadNames names = plan.names();
     try (RateObserver _ =
         start(recording, progress, it -> names.of(it.at(0).in(plan.scenario().place()).stored()))) {
@@ -95,8 +78,7 @@ public final class LoadSession extends RateExperiment {
     } finally {
       progress.clear();
     }
-    LoadOutcome outcome = outcome(RunStatus.COMPLETE, recording.results().path());
-    return ExperimentEnd.of(outcome.observations()).with(outcome.objectives());
+    return ExperimentEnd.of(observations()).with(outcome().objectives());
   }
 
   /** All rows are measured at one rate before the next, and each block begins with another row. */

@@ -66,11 +66,6 @@ public record Assignment(
         TrialRules.of(WarmUp.NONE, false));
   }
 
-  /** Like {@link #ofCommits}, for puts into a store on that log. */
-  public static Assignment ofPuts(MeasuredLog log, int writers) {
-    return ofCommits(log, writers).withKeys(StoreKeys.ofLoad(log.recordBytes()).count());
-  }
-
   /** Returns the assignment for the parameters of JMH's own command line. */
   public static Assignment byHand(
       String variant,

@@ -45,7 +45,7 @@ final class DryRun {
 
   /** Returns the total and the notes of the profile. */
   private static String total(RunPlan plan) {
-    return joined(List.of(plan.summary())) + joined(plan.notes());
+    return joined(List.of(plan.summary())) + joined(new PlanNotes(plan).all());
   }
 
   private static String joined(List<String> lines) {

@@ -217,7 +217,7 @@ public class RunCommand extends RunOptions {
       ArmHosts.requireBuilds(plan.arms());
       print(json ? DryRun.json(plan) : DryRun.text(plan, list));
       if (json) {
-        plan.notes().forEach(notes()::println);
+        new PlanNotes(plan).all().forEach(notes()::println);
       }
       return dryRunVerdict(plan.session(), session);
     }

@@ -19,11 +19,8 @@ import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmWorkers;
-import org.ackmark.bench.profile.Benchmark;
 import org.ackmark.bench.profile.Change;
-import org.ackmark.bench.profile.IdleChanges;
 import org.ackmark.bench.profile.Limits;
-import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
@@ -69,7 +66,6 @@ record RunPlan(
   private static final int DEFAULT_BLOCKS = 20;
 
   private static final int MAX_BLOCKS = 1_000;
-  private static final int MIN_BLOCKS_FOR_INTERVAL = 3;
 
   /** A wider margin is decided by the few sets of JVMs that any verdict needs. */
   private static final double FINE_MARGIN_PERCENT = 5;
@@ -172,7 +168,7 @@ record RunPlan(
         .toNanos();
   }
 
-  private long blockNs() {
+  long blockNs() {
     long turnsNs = WarmUp.IN_TURNS_NS * schedule.blocks().getFirst().size();
     return estimate(schedule, CostModel.TYPICAL, DiskSpeed.TYPICAL).timeNs() / profile.blocks()
         + turnsNs;
@@ -302,23 +298,6 @@ record RunPlan(
                 bytes);
   }
 
-  /** Returns the options among these changes that have no effect, each with the reason. */
-  Map<String, String> idle(List<Change> changes) {
-    List<LogSpec> logs = profile.points().stream().map(Point::log).toList();
-    List<Benchmark> benchmarks = profile.points().stream().map(Point::benchmark).toList();
-    Map<String, String> reasons = new IdleChanges(changes, logs, benchmarks).reasons();
-    changes.stream()
-        .filter(it -> it.key().equals("powerCuts") && profile.powerCutsNs() > 0 && !arms.isEmpty())
-        .forEach(it -> reasons.put(it.typed(), "a run of several builds simulates no power cuts"));
-    changes.stream()
-        .filter(it ->
-            it.key().equals("observation.keptWarmUp")
-                && reuse().replicatedWarmUpNs() == 0
-                && (profile.rehearsalNs() > 0 || !arms.isEmpty()))
-        .forEach(it -> reasons.put(it.typed(), "a rehearsal or a second build sets the warm-up"));
-    return reasons;
-  }
-
   /** Returns whether some rate lasts only if its window waits for the disks. */
   boolean paysWriteBack() {
     return profile.points().stream()
@@ -327,59 +306,6 @@ record RunPlan(
 
   JvmReuse reuse() {
     return JvmReuse.of(profile, arms);
-  }
-
-  /** Returns a sentence for each part of the profile that is left out. */
-  List<String> notes() {
-    List<String> notes = new ArrayList<>(profile.notes());
-    reuse()
-        .needs()
-        .words(reuse().heap(), Math.max(arms.size(), reuse().liveJvms()))
-        .ifPresent(notes::add);
-    profile.points().stream()
-        .flatMap(point -> point.log().missing().stream())
-        .distinct()
-        .forEach(why -> notes.add("skipped: " + why));
-    notes.addAll(new SettingNotes(profile).all());
-    if (deadlineNs > 0 && profile.blocks() < MIN_BLOCKS_FOR_INTERVAL) {
-      notes.add(
-          "these are too few blocks for confidence intervals; give more --time, or add -p blocks=3"
-              + " for shorter measurements");
-    }
-    // A block in kept JVMs takes about half the time.
-    long verdictNs = SequentialMean.MIN_VALUES * blockNs() * (1 + question.blocksPerJvm()) / 2;
-    if (question.isSequential() && question.timeLimitNs() < verdictNs) {
-      notes.add(
-          "--time may be too short: a verdict takes about "
-              + Quantities.duration(verdictNs)
-              + " or more");
-    }
-    if (!arms.isEmpty() && (profile.rehearsalNs() > 0 || paysWriteBack())) {
-      notes.add("compared builds are interleaved, so their throughput may not be sustainable");
-    }
-    if (profile.rehearsalNs() > 0 && reuse().rehearsalNs() == 0) {
-      notes.add(
-          "observation.rehearsal has no effect, because these builds or replicas can't keep their"
-              + " JVMs; each measurement warms up by itself");
-    }
-    if (!profile.openLoadPercents().isEmpty() && rivals().isEmpty()) {
-      notes.add(
-          "the open-loop test is skipped: its target rate depends on a third-party log's"
-              + " throughput, and this run measures no third-party log");
-    }
-    return notes;
-  }
-
-  /** Returns what a reader must know about the logs of the compared builds. */
-  List<String> notesOnBuilds() {
-    if (arms.stream().anyMatch(arm -> arm.against() != null)
-        && profile.points().stream().anyMatch(point -> point.value(Parameter.SNAPSHOTS) > 0)) {
-      return List.of("a build of Ackmark that lacks the key 'snapshots' takes no snapshots");
-    }
-    if (arms.stream().anyMatch(arm -> arm.against() != null) && !foreign().isEmpty()) {
-      return List.of("builds of Ackmark are compared; each plugin is the same in all arms");
-    }
-    return builds.map(it -> it.notes(profile.logs())).orElse(List.of());
   }
 
   /** Returns the providers of the third-party logs. */
@@ -392,7 +318,7 @@ record RunPlan(
   }
 
   /** Returns the labels of the third-party logs, without those that only check the measurement. */
-  private Set<String> rivals() {
+  Set<String> rivals() {
     return foreign().stream()
         .filter(log -> !log.isControl())
         .map(LogProvider::name)

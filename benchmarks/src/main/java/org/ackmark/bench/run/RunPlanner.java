@@ -86,7 +86,7 @@ record RunPlanner(
   /** Returns the plan, after naming the options that have no effect on it. */
   private RunPlan explained(RunPlan plan, String name) {
     List<Change> all = options.overrides(name);
-    plan.idle(all).forEach(typed::noEffect);
+    new PlanNotes(plan).idle(all).forEach(typed::noEffect);
     for (Change change : all) {
       if (change.key().equals("seed") && typed.has("--seed")) {
         typed.noEffect(change.typed(), "--seed replaces it");

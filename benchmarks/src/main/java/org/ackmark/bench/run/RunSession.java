@@ -105,8 +105,8 @@ sealed class RunSession implements Experiment permits CostAndLoss {
   @Override
   public List<String> announcement() {
     List<String> lines = new ArrayList<>(List.of(isSequential() ? plan.summary() : scope()));
-    lines.addAll(plan.notes());
-    lines.addAll(plan.notesOnBuilds());
+    lines.addAll(new PlanNotes(plan).all());
+    lines.addAll(new PlanNotes(plan).onBuilds());
     PortableVariants.sentence().ifPresent(lines::add);
     return List.copyOf(lines);
   }

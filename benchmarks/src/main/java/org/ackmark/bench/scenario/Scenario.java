@@ -52,10 +52,6 @@ public record Scenario(
     return new Scenario(sizes, bursts, background, place, changed);
   }
 
-  public Scenario in(BackgroundPlace other) {
-    return new Scenario(sizes, bursts, background, other, numbers);
-  }
-
   /** Returns the background I/O if it runs. */
   public Optional<BackgroundIo> running() {
     return place == BackgroundPlace.ALONE ? Optional.empty() : Optional.of(background);

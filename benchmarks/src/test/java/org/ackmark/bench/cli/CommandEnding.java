@@ -48,7 +48,7 @@ final class CommandEnding {
           call(command, "ended", call(command, "plan", null, true), recorded(files), false);
       case "load" -> {
         LoadPlan plan = (LoadPlan) call(command, "plan");
-        call(command, "ended", StoredLoad.outcome(plan, files));
+        call(command, "ended", StoredLoad.outcome(plan, files), files.path());
       }
       case "tune" -> call(command, "ended", Optional.empty(), run);
       default -> throw new IllegalArgumentException(words[0]);

@@ -32,11 +32,13 @@ import org.ackmark.bench.session.RunConsole;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.bench.subject.MeasuredLog;
+import org.ackmark.results.judge.answer.LoadAnswer;
 import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Replication;
+import org.ackmark.results.model.Run;
 import org.ackmark.results.model.RunStatus;
 import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Status;
@@ -97,9 +99,9 @@ class LoadSessionIT {
       List<String> replicated = List.of("workloads.quorum=3/2/2", "workloads.level=written,synced");
       LoadPlan plan =
           plan(data, out, List.of("group"), List.of(RATE), SloParser.parse("max<1h"), replicated);
-      LoadOutcome outcome = run(plan);
+      Loaded outcome = run(plan);
 
-      assertEquals(RunStatus.COMPLETE, outcome.status());
+      assertEquals(RunStatus.COMPLETE, outcome.run().status());
       assertEquals(outcome.observations(), RunDirectory.open(out).observations().all());
       assertEquals(2, outcome.observations().size());
       Observation written = outcome.observations().getFirst();
@@ -202,7 +204,7 @@ class LoadSessionIT {
       Path file = out.resolve(RunDirectory.OBSERVATIONS);
       Files.writeString(file, Files.readAllLines(file).getFirst() + "\n");
 
-      LoadOutcome outcome = run(resumed(plan, data, out));
+      Loaded outcome = run(resumed(plan, data, out));
       assertEquals(2, outcome.observations().size());
       assertEquals(kept, outcome.observations().getFirst());
       assertEquals(List.of(300L, 500L), rates(outcome));
@@ -254,7 +256,7 @@ class LoadSessionIT {
       Path file = out.resolve(RunDirectory.OBSERVATIONS);
       Files.write(file, Files.readAllLines(file).subList(0, all.size() - 1));
 
-      LoadOutcome outcome = run(resumed(plan, data, out));
+      Loaded outcome = run(resumed(plan, data, out));
 
       List<Observation> again = outcome.observations();
       // A failure ends its row, which goes on if the repetition succeeds.
@@ -272,7 +274,7 @@ class LoadSessionIT {
     }
   }
 
-  private static List<Long> rates(LoadOutcome outcome) {
+  private static List<Long> rates(Loaded outcome) {
     return outcome.variants().getFirst().trials().stream().map(RateTrial::ratePerSecond).toList();
   }
 
@@ -286,14 +288,15 @@ class LoadSessionIT {
   void shouldMissARateThatNoLogCanHold() throws Exception {
     try (DiskFolder folder = new DiskFolder()) {
       Path data = Files.createDirectory(folder.path().resolve("data"));
-      LoadOutcome outcome =
+      Loaded outcome =
           run(data, folder.path().resolve("out"), List.of("sync"), List.of(1_000_000L), "p99<1h");
       Observation observation = outcome.observations().getFirst();
       assertEquals(Status.MISSED, observation.status());
       assertTrue(observation.reason().contains("the final backlog was"), observation.reason());
       assertTrue(observation.metrics().get("recordsGivenUp") > 0);
       assertTrue(outcome.answer().missedGivenRate());
-      assertEquals(Outcome.NOT_MET, outcome.objective(), "a missed rate meets no objective");
+      assertEquals(
+          Outcome.NOT_MET, outcome.answer().outcome(List.of()), "a missed rate meets no objective");
       String text = Printout.read(outcome.results(), false).document().render(TableStyle.plain());
       assertTrue(text.contains("1,000,000/s missed its rate"), text);
     }
@@ -337,12 +340,19 @@ class LoadSessionIT {
         /* blocks= */ 1);
   }
 
-  private static LoadOutcome run(
+  private static Loaded run(
       Path data, Path out, List<String> variants, List<Long> rates, String slo) throws Exception {
     return run(plan(data, out, variants, rates, SloParser.parse(slo)));
   }
 
-  private static LoadOutcome run(LoadPlan plan) throws Exception {
+  private record Loaded(
+      Run run, Path results, List<Observation> observations, List<VariantOutcome> variants) {
+    LoadAnswer answer() {
+      return LoadAnswer.of(run, observations);
+    }
+  }
+
+  private static Loaded run(LoadPlan plan) throws Exception {
     ByteArrayOutputStream notes = new ByteArrayOutputStream();
     try (PrintStream stream = new PrintStream(notes, true, StandardCharsets.UTF_8);
         Interruption interruption = new Interruption()) {
@@ -350,7 +360,11 @@ class LoadSessionIT {
       Recorded recorded =
           RecordedSession.run(plan.session(), load, new RunConsole(stream, false), interruption)
               .orElseThrow(() -> new AssertionError(notes.toString(StandardCharsets.UTF_8)));
-      return load.outcome(recorded.run().status(), recorded.results().path());
+      return new Loaded(
+          recorded.run(),
+          recorded.results().path(),
+          recorded.observations(),
+          load.outcome().variants());
     }
   }
 }

@@ -27,7 +27,9 @@ import org.ackmark.bench.objective.SloParser;
 import org.ackmark.bench.profile.LoadSubjects;
 import org.ackmark.bench.session.SessionOptions;
 import org.ackmark.bench.session.UsualConditions;
+import org.ackmark.results.judge.answer.LoadAnswer;
 import org.ackmark.results.judge.load.RateTrial;
+import org.ackmark.results.judge.tradeoff.LoadNames;
 import org.ackmark.results.judge.tradeoff.LossEvidence;
 import org.ackmark.results.model.Breakdown;
 import org.ackmark.results.model.Latency;
@@ -36,7 +38,6 @@ import org.ackmark.results.model.Metric;
 import org.ackmark.results.model.Objective.Outcome;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Readings;
-import org.ackmark.results.model.RunStatus;
 import org.ackmark.results.model.Slo;
 import org.ackmark.results.model.Status;
 import org.ackmark.results.show.table.LoadText;
@@ -147,15 +148,13 @@ class LoadTextTest {
     VariantOutcome group =
         new VariantOutcome(
             plan.subjects().getFirst(), 0, List.of(trials), plan.slo(), found, Optional.empty());
-    LoadOutcome outcome =
-        new LoadOutcome(
-            plan,
-            RunStatus.COMPLETE,
-            Path.of("out"),
-            List.of(group),
-            Stream.of(trials).map(RateTrial::observation).toList(),
-            List.of());
-    return LoadText.document(outcome.answer(), LossEvidence.NONE, Optional.empty(), false)
+    List<Observation> observations = Stream.of(trials).map(RateTrial::observation).toList();
+    LoadAnswer answer =
+        new LoadAnswer(
+            LoadNames.of(plan.names().profile(), observations),
+            new LoadOutcome(plan, List.of(group)).objectives(),
+            observations);
+    return LoadText.document(answer, LossEvidence.NONE, Optional.empty(), false)
         .render(TableStyle.plain().withWidth(width));
   }
 

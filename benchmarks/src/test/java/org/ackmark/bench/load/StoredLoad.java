@@ -21,7 +21,6 @@ public final class StoredLoad {
     VariantOutcome log =
         new VariantOutcome(
             plan.subjects().getFirst(), 0, trials, plan.slo(), found, Optional.empty());
-    return new LoadOutcome(
-        plan, files.run().status(), files.path(), List.of(log), observations, List.of());
+    return new LoadOutcome(plan, List.of(log));
   }
 }

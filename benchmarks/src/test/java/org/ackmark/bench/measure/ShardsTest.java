@@ -46,7 +46,7 @@ class ShardsTest {
         new Scenario(
             SizeMix.parse("100B:1,200B:1", SizeMix.OF_RECORDS), null, null, BackgroundPlace.ALONE);
     return Trial.open(
-        Assignment.ofPuts(MeasuredLog.of(log, folder, 150, null, null, null), loop.writers())
+        TestTargets.puts(MeasuredLog.of(log, folder, 150, null, null, null), loop.writers())
             .withRules(
                 TrialRules.of(WarmUp.NONE, true)
                     .withScenario(mixed.onShards(3))

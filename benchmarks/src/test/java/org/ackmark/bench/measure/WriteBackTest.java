@@ -49,7 +49,7 @@ class WriteBackTest {
             StoreOptions.BOUNDED);
     TrialRules rules = TrialRules.of(WarmUp.NONE, false).withPaysWriteBack(pays).withRoomRecords(1);
     try (Target target =
-        new Target(Assignment.ofPuts(log, 1).withRules(rules), Shard.ONLY, opened, null)) {
+        new Target(TestTargets.puts(log, 1).withRules(rules), Shard.ONLY, opened, null)) {
       target.write(ByteBuffer.allocate(8));
       assertFalse(target.isFull());
       target.write(ByteBuffer.allocate(8));

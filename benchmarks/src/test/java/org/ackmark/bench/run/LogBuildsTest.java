@@ -54,7 +54,7 @@ class LogBuildsTest {
   void shouldMeasureOnlyTheUsersLogAndEachArmsOwnVersionOfIt() {
     RunPlan plan = against(new Journal(Guarantee.POWER_LOSS, Optional.of("1")));
     assertEquals(List.of("journal"), plan.profile().labels());
-    assertEquals(List.of(), plan.notesOnBuilds());
+    assertEquals(List.of(), new PlanNotes(plan).onBuilds());
     for (PlannedObservation each : plan.schedule().observations()) {
       String version = each.arm().equals(ArmChoice.CANDIDATE) ? "2" : "1";
       assertEquals(Optional.of(version), each.log().knobs().value("version"));
@@ -71,7 +71,7 @@ class LogBuildsTest {
 
   @Test
   void shouldNotHideThatBothBuildsAreTheSame() {
-    assertTrue(against(CANDIDATE).notesOnBuilds().getFirst().contains("same code"));
+    assertTrue(new PlanNotes(against(CANDIDATE)).onBuilds().getFirst().contains("same code"));
   }
 
   @Test

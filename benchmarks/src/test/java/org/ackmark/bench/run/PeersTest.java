@@ -57,7 +57,7 @@ class PeersTest {
         List.of(
             "the open-loop test is skipped: its target rate depends on a third-party log's"
                 + " throughput, and this run measures no third-party log"),
-        plan.notes());
+        new PlanNotes(plan).all());
   }
 
   @Test

@@ -100,9 +100,15 @@ class ScenarioTest {
   void shouldNotEndAWindowWithinAPeriod() {
     Scenario beside = new Scenario(null, null, BackgroundIo.CHECKPOINT, BackgroundPlace.BESIDE);
     assertEquals(6_000 * MS, beside.windowNs(4_001 * MS));
-    assertEquals(6_000 * MS, beside.in(BackgroundPlace.ALONE).windowNs(6_000 * MS));
+    assertEquals(
+        6_000 * MS,
+        new Scenario(null, beside.bursts(), beside.background(), BackgroundPlace.ALONE)
+            .windowNs(6_000 * MS));
     assertEquals(3 * (128L << 20), beside.backgroundBytes(4_001 * MS));
-    assertEquals(0, beside.in(BackgroundPlace.ALONE).backgroundBytes(4_001 * MS));
+    assertEquals(
+        0,
+        new Scenario(null, beside.bursts(), beside.background(), BackgroundPlace.ALONE)
+            .backgroundBytes(4_001 * MS));
     assertEquals(4_001 * MS, Scenario.PLAIN.windowNs(4_001 * MS));
   }
 

@@ -3,7 +3,7 @@ package org.ackmark.bench.measure.open;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
-import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.TestTargets;
 import org.ackmark.bench.measure.Trial;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmUp;
@@ -33,7 +33,7 @@ class StoreLoadTest {
     LogSpec log = LogSpec.of(WalOptions.of(Variant.BUFFERED).withSegmentBytes(SEGMENT_BYTES));
     try (Trial trial =
         Trial.open(
-            Assignment.ofPuts(MeasuredLog.of(log, folder, 512, null, null, null), 4)
+            TestTargets.puts(MeasuredLog.of(log, folder, 512, null, null, null), 4)
                 .withRules(TrialRules.of(WarmUp.NONE, cleans)),
             each -> OpenedLog.of(each, PosixDisk::new, true),
             new OpenLoad.Offer(threads, 4, Arrival.CONSTANT, 0, 1, null)
