@@ -43,7 +43,8 @@ record FioCheck(Path directory, Disk disk, long sliceMs, int pairs) {
 
   static ProbeEstimate estimate(long sliceMs) {
     long timeNs = 2L * PAIRS * JOBS.size() * sliceMs * 1_000_000;
-    long likelyBytes = (long) (timeNs / DiskSpeed.TYPICAL.syncNs()) * 4096; // a page for each sync
+    long likelyBytes =
+        (long) (4096 * (timeNs / DiskSpeed.TYPICAL.syncNs())); // a page for each sync
     return new ProbeEstimate(
         "the disk with both the probe and fio (if installed)",
         timeNs,
