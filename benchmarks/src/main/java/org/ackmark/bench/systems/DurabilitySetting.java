@@ -83,6 +83,10 @@ record DurabilitySetting(
 
   /** Returns the setting as people write it: {@code appendonly = yes, appendfsync = always}. */
   String title() {
+    return title(set);
+  }
+
+  static String title(Map<String, String> set) {
     return set.entrySet().stream()
         .map(each -> each.getKey() + " = " + each.getValue())
         .collect(Collectors.joining(", "));

@@ -86,18 +86,16 @@ final class ExplainText {
   /** Says why the first setting may not be the answer that the user expects. */
   private void qualify(SettingChoice choice, List<DurabilitySetting> shown) {
     if (choice.isCombined()) {
-      out.warning(
-          noted(
-              "This combination is not described by Ackmark."
-                  + (shown.isEmpty() ? "" : " Expect each loss below, and maybe more.")));
+      warn(
+          "This combination is not described by Ackmark."
+              + (shown.isEmpty() ? "" : " Expect each loss below, and maybe more."));
     } else if (shown.isEmpty()) {
       warn("Ackmark gives no losses for %s; see the notes.", choice.unheeded());
       return;
     } else if (shown.getFirst().onlyIf() != null) {
-      out.warning(
-          noted(
-              "With all else at its default, this is not described by Ackmark. Each answer below"
-                  + " needs a further setting."));
+      warn(
+          "With all else at its default, this is not described by Ackmark. Each answer below"
+              + " needs a further setting.");
     } else {
       warn(
           "With all else at its default, %s does not change what a crash may lose.",
@@ -129,12 +127,15 @@ final class ExplainText {
     warn("Not described by Ackmark, and may change what is lost: %s.", named);
   }
 
+  private void warn(String sentence) {
+    out.warning(noted(sentence));
+  }
+
   private void warn(String sentence, List<SettingName> names) {
     if (!names.isEmpty()) {
-      out.warning(
-          noted(
-              sentence.formatted(
-                  names.stream().map(String::valueOf).collect(Collectors.joining(", ")))));
+      warn(
+          sentence.formatted(
+              names.stream().map(String::valueOf).collect(Collectors.joining(", "))));
     }
   }
 
@@ -265,12 +266,11 @@ final class ExplainText {
   Document advice(Advice advice, List<MeasuredSetting> measured) {
     StorageSystem system = advice.system();
     if (advice.judged().stream().limit(1).anyMatch(it -> it.setting().onlyIf() != null)) {
-      out.warning(
-          noted(
-              advice.outcome() == Outcome.NOT_MET
-                  ? "No: with all else at its default, this may lose more than allowed."
-                  : "Inconclusive: with all else at its default, this is not described by"
-                      + " Ackmark."));
+      warn(
+          advice.outcome() == Outcome.NOT_MET
+              ? "No: with all else at its default, this may lose more than allowed."
+              : "Inconclusive: with all else at its default, this is not described by"
+                  + " Ackmark.");
     } else if (advice.taken().isEmpty()) {
       out.paragraph(
           "Of %s considered, none is known to lose so little."

@@ -31,7 +31,7 @@ public final class ListedLosses {
       if (!losses.isEmpty()) {
         found.put(
             listed.command(),
-            new MeasuredSetting(listed.system(), listed.setting(), List.of(), losses));
+            new MeasuredSetting(listed.system(), listed.setting(), List.of(), losses, List.of()));
       }
     }
     return found;

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.crash.driver.Driver;
 import org.ackmark.bench.crash.lab.TestedLog;
@@ -84,9 +83,7 @@ final class SettingList {
         };
     return new ListedSetting(
         fields.required("system", Rule.text()),
-        set.entrySet().stream()
-            .map(each -> each.getKey() + " = " + each.getValue())
-            .collect(Collectors.joining(", ")),
+        DurabilitySetting.title(set),
         fields.one("default", Rule.trueOrFalse(), isDefault(fields, set)),
         kind == Kind.VARIANT ? documented(command) : documented(fields, set),
         kind,
@@ -112,10 +109,7 @@ final class SettingList {
    */
   private String shared(Fields fields, String key) {
     List<String> name = List.of(fields.required("system", Rule.text()), key);
-    if (fields.node(key).isPresent()) {
-      shared.put(name, fields.required(key, Rule.text()));
-    }
-    return shared.get(name);
+    return shared.compute(name, (_, previous) -> fields.one(key, Rule.text(), previous));
   }
 
   private static Kind kind(Fields fields) {

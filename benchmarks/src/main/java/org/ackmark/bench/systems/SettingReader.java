@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import org.ackmark.bench.input.Fields;
 import org.ackmark.bench.input.Rule;
 import org.ackmark.bench.input.UsageException;
@@ -168,6 +167,6 @@ final class SettingReader {
           .map(each -> line.replace("{name}", each.getKey()).replace("{value}", each.getValue()))
           .toList();
     }
-    return Optional.of(own).filter(each -> !each.equals(List.of("none"))).orElse(List.of());
+    return own.equals(List.of("none")) ? List.of() : own;
   }
 }

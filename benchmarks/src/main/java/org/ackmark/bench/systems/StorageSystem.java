@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.NearestName;
-import org.ackmark.results.model.Labelled;
+import org.ackmark.results.judge.watch.FileFamily.Blocks;
 import org.ackmark.results.text.Shell;
 
 /**
@@ -61,7 +61,7 @@ record StorageSystem(
    * @param file whether the file's blocks are overwritten, reserved or new
    * @param source where this is stated; absent if nowhere
    */
-  record Writes(int sizeBytes, FileUse file, String source, Evidence evidence) {}
+  record Writes(int sizeBytes, Blocks file, String source, Evidence evidence) {}
 
   /**
    * A system's published disk requirement.
@@ -132,15 +132,6 @@ record StorageSystem(
 
   DurabilitySetting usual() {
     return settings.stream().filter(DurabilitySetting::usual).findFirst().orElseThrow();
-  }
-
-  /** The state of a log file's blocks when a commit writes them. */
-  enum FileUse implements Labelled {
-    OVERWRITTEN,
-    /** They were reserved, but never written. */
-    RESERVED,
-    /** They are not allocated yet. */
-    GROWING;
   }
 
   /**

@@ -15,10 +15,10 @@ import org.ackmark.bench.input.YamlNode;
 import org.ackmark.bench.input.YamlNode.Mapping;
 import org.ackmark.bench.input.YamlReader;
 import org.ackmark.bench.objective.SloParser;
-import org.ackmark.bench.systems.StorageSystem.FileUse;
 import org.ackmark.bench.systems.StorageSystem.Remark;
 import org.ackmark.bench.systems.StorageSystem.Requirement;
 import org.ackmark.bench.systems.StorageSystem.Writes;
+import org.ackmark.results.judge.watch.FileFamily.Blocks;
 
 /**
  * The catalogue of storage systems for {@code ackmark explain} and {@code ackmark check}, loaded
@@ -140,7 +140,7 @@ record Systems(List<StorageSystem> all) {
             List.of("size", "file", "source", "evidence"));
     return new Writes(
         Math.toIntExact(fields.required("size", SIZE)),
-        fields.required("file", Rule.constant(FileUse.class)),
+        fields.required("file", Rule.constant(Blocks.class)),
         fields.one("source", Rule.text(), null),
         evidence(fields));
   }

@@ -6,7 +6,6 @@ import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.WriteStream;
 import org.ackmark.bench.systems.DurabilitySetting.SyncCall;
-import org.ackmark.bench.systems.StorageSystem.FileUse;
 import org.ackmark.bench.systems.StorageSystem.Writes;
 import org.ackmark.results.judge.watch.FileFamily.Blocks;
 import org.ackmark.results.model.Quantities;
@@ -41,7 +40,7 @@ record WritePattern(ProbeMethod method, int sizeBytes, int groupSize) {
         method, sizeBytes, shared ? Math.max(1, Math.min(GROUP, MAX_BYTES / sizeBytes)) : 1);
   }
 
-  private static ProbeMethod method(SyncCall sync, FileUse file) {
+  private static ProbeMethod method(SyncCall sync, Blocks file) {
     return switch (sync) {
       case DSYNC -> ProbeMethod.DSYNC;
       case DIRECT_DSYNC -> ProbeMethod.DIRECT_DSYNC;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * The binary layout of one type of kernel trace event, parsed from its tracefs {@code format} file.
@@ -35,11 +36,7 @@ record EventFormat(String name, int id, List<Field> fields) {
       int start = Short.toUnsignedInt(event.getShort(offset));
       byte[] bytes = new byte[Short.toUnsignedInt(event.getShort(offset + Short.BYTES))];
       event.get(start, bytes);
-      int length = 0;
-      while (length < bytes.length && bytes[length] != 0) {
-        length++;
-      }
-      return new String(bytes, 0, length, ISO_8859_1);
+      return StringUtils.substringBefore(new String(bytes, ISO_8859_1), '\0');
     }
   }
 

@@ -3,6 +3,7 @@ package org.ackmark.bench.watch;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.ackmark.bench.trace.Disk;
@@ -119,15 +120,9 @@ final class CallAggregator implements ProgramListener {
     }
   }
 
+  /** Each call that syncs has a method of its own name. */
   private static SyncMethod method(FileCall call) {
-    return switch (call.name()) {
-      case "fsync" -> SyncMethod.FSYNC;
-      case "fdatasync" -> SyncMethod.FDATASYNC;
-      case "msync" -> SyncMethod.MSYNC;
-      case "syncfs" -> SyncMethod.SYNCFS;
-      case "sync" -> SyncMethod.SYNC;
-      default -> throw new IllegalArgumentException("call=" + call.name() + " is not a sync call");
-    };
+    return SyncMethod.valueOf(call.name().toUpperCase(Locale.ROOT));
   }
 
   private void synced(FileCall call, Family family, SyncMethod method, long bytes) {

@@ -5,8 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.ackmark.bench.command.ExitCode;
 import org.ackmark.bench.command.ResultCommand;
 import org.ackmark.bench.command.Within;
@@ -61,8 +59,6 @@ import picocli.CommandLine.Parameters;
       "COMMAND keeps running after --time expires. Its output goes to standard error."
     })
 public final class WatchCommand extends ResultCommand {
-  private static final Pattern PROCESS = Pattern.compile("(?m)^Tgid:\\s+(\\d+)");
-
   @Parameters(paramLabel = "COMMAND", description = "After --: a program to start and watch.")
   private List<String> command = List.of();
 
@@ -114,19 +110,18 @@ public final class WatchCommand extends ResultCommand {
   private ExitCode watchRunning(Interruption interruption)
       throws IOException, InterruptedException {
     ProgramTrace.requirePossible();
-    KernelFiles kernel = KernelFiles.live();
-    Matcher process = PROCESS.matcher(kernel.proc(pid + "/status").orElse(""));
-    if (!process.find()) {
-      throw new UsageException("--pid %s: there is no such process".formatted(pid));
-    }
-    String whole = process.group(1); // the number may be that of one of its threads
-    String program = kernel.proc(whole + "/comm").orElse("process " + whole);
+    // The number may be that of one of its threads.
+    long whole =
+        KernelFiles.value(Path.of("/proc/" + pid + "/status"), "Tgid:")
+            .orElseThrow(
+                () -> new UsageException("--pid %s: there is no such process".formatted(pid)));
+    String program = KernelFiles.live().proc(whole + "/comm").orElse("process " + whole);
     claimFolder();
     String what = "watching " + whole + ": %s of " + Quantities.duration(time);
     Watch watch =
         new Watch(
             program,
-            Integer.parseInt(whole),
+            Math.toIntExact(whole),
             time,
             interruption::requested,
             second -> terminal.overwrite(what.formatted(second + " s")));

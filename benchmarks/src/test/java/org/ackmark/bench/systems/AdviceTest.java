@@ -118,7 +118,7 @@ class AdviceTest {
     return Advice.of(
         SYSTEMS.named("redis").orElseThrow(),
         Requirement.parse("lose nothing"),
-        List.of(new MeasuredSetting("Redis", ALWAYS, List.of(), List.of(loss))));
+        List.of(new MeasuredSetting("Redis", ALWAYS, List.of(), List.of(loss), List.of())));
   }
 
   private static String text(Advice advice) {

@@ -16,6 +16,7 @@ import org.ackmark.results.judge.systems.MeasuredSystems;
 import org.ackmark.results.judge.systems.RunLoss;
 import org.ackmark.results.judge.systems.SettingLoss;
 import org.ackmark.results.judge.systems.Setup;
+import org.ackmark.results.store.json.Redactor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,7 +43,8 @@ class SystemsCommandTest {
             List.of(),
             Setup.UNSTATED,
             null,
-            null));
+            null),
+        Redactor.standard());
   }
 
   @Test

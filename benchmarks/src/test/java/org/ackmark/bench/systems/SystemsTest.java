@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.results.judge.systems.MeasuredSetting;
 import org.ackmark.results.judge.systems.MeasuredSystems;
+import org.ackmark.results.judge.watch.FileFamily.Blocks;
 import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
@@ -124,7 +125,7 @@ class SystemsTest {
 
   @ParameterizedTest
   @CsvSource({"bookkeeper, GROWING", "pulsar, GROWING", "rabbitmq, GROWING", "etcd, RESERVED"})
-  void shouldNotTakeAHoleForReservedBlocks(String name, StorageSystem.FileUse use) {
+  void shouldNotTakeAHoleForReservedBlocks(String name, Blocks use) {
     assertEquals(use, Systems.embedded().named(name).orElseThrow().writes().file());
   }
 

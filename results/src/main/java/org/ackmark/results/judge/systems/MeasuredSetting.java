@@ -31,34 +31,9 @@ public record MeasuredSetting(
     faults = faults == null ? List.of() : List.copyOf(faults);
   }
 
-  /** Creates a setting with which no fault was tried. */
-  public MeasuredSetting(
-      String system, String setting, List<SettingCost> costs, List<SettingLoss> losses) {
-    this(system, setting, costs, losses, List.of());
-  }
-
   /** Returns a setting's title for a reader. Stored results are found by the title, so it stays. */
   public static String label(String title) {
     return title.replace("(no flags) = default", "no flags");
-  }
-
-  static MeasuredSetting of(SettingLoss loss) {
-    return loss.fault() == null
-        ? new MeasuredSetting(loss.system(), loss.setting(), List.of(), List.of(loss))
-        : new MeasuredSetting(loss.system(), loss.setting(), List.of(), List.of(), List.of(loss));
-  }
-
-  static MeasuredSetting of(SettingCost cost) {
-    return new MeasuredSetting(cost.system(), cost.setting(), List.of(cost), List.of());
-  }
-
-  MeasuredSetting and(MeasuredSetting other) {
-    return new MeasuredSetting(
-        system,
-        setting,
-        Stream.concat(costs.stream(), other.costs.stream()).toList(),
-        Stream.concat(losses.stream(), other.losses.stream()).toList(),
-        Stream.concat(faults.stream(), other.faults.stream()).toList());
   }
 
   public Optional<SettingCost> cost() {

@@ -96,11 +96,6 @@ public record MeasuredSystems(
   }
 
   /** Replaces the file atomically. It is synced when this returns. */
-  public static void write(Path folder, SettingLoss loss) {
-    write(folder, loss, Redactor.standard());
-  }
-
-  /** Like {@link #write(Path, SettingLoss)}, but redacts with {@code redactor}. */
   public static void write(Path folder, SettingLoss loss, Redactor redactor) {
     replace(
         lossFile(folder, loss.system(), loss.setting(), loss.fileSystem(), loss.fault()),
@@ -137,10 +132,18 @@ public record MeasuredSystems(
     Map<String, MeasuredSetting> settings = new LinkedHashMap<>();
     order.forEach(title -> settings.put(title, null));
     Stream.concat(losses.stream(), faults.stream())
-        .forEach(
-            loss -> settings.merge(loss.title(), MeasuredSetting.of(loss), MeasuredSetting::and));
-    costs.forEach(
-        cost -> settings.merge(cost.title(), MeasuredSetting.of(cost), MeasuredSetting::and));
+        .forEach(it -> settings.computeIfAbsent(it.title(), _ -> of(it.system(), it.setting())));
+    costs.forEach(it -> settings.computeIfAbsent(it.title(), _ -> of(it.system(), it.setting())));
     return settings.values().stream().filter(Objects::nonNull).toList();
+  }
+
+  private MeasuredSetting of(String system, String setting) {
+    String title = system + " " + setting;
+    return new MeasuredSetting(
+        system,
+        setting,
+        costs.stream().filter(each -> each.title().equals(title)).toList(),
+        losses.stream().filter(each -> each.title().equals(title)).toList(),
+        faults.stream().filter(each -> each.title().equals(title)).toList());
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.ackmark.results.store.json.Redactor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +18,7 @@ class MeasuredSystemsTest {
   @Test
   void shouldReadWhatWasWritten() {
     SettingLoss loss = SystemsSamples.without("flush = always", 2);
-    MeasuredSystems.write(folder, loss);
+    MeasuredSystems.write(folder, loss, Redactor.standard());
     assertEquals(
         new MeasuredSystems(List.of(loss), List.of(), List.of(), Map.of()),
         MeasuredSystems.in(List.of(folder, folder.resolve("missing"))));
@@ -41,7 +42,7 @@ class MeasuredSystemsTest {
             Setup.UNSTATED,
             null,
             null);
-    MeasuredSystems.write(folder, loss);
+    MeasuredSystems.write(folder, loss, Redactor.standard());
     String text =
         Files.readString(MeasuredSystems.lossFile(folder, "Ledger", "a = b", "ext4", null));
     assertTrue(text.contains("--replay <out>/failed/power-1.gz"), text);
@@ -49,8 +50,8 @@ class MeasuredSystemsTest {
 
   @Test
   void shouldNameAFileThatIsCutOffAndReadTheOthers() throws IOException {
-    MeasuredSystems.write(folder, SystemsSamples.without("flush = always", 2));
-    MeasuredSystems.write(folder, SystemsSamples.without("flush = never", 2));
+    MeasuredSystems.write(folder, SystemsSamples.without("flush = always", 2), Redactor.standard());
+    MeasuredSystems.write(folder, SystemsSamples.without("flush = never", 2), Redactor.standard());
     Path file = MeasuredSystems.lossFile(folder, "Ledger", "flush = always", "ext4", null);
     String text = Files.readString(file);
     Files.writeString(file, text.substring(0, text.length() / 2));
