@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import org.ackmark.results.model.Phrases;
 
 /**
  * Checks the prerequisites for crash tests on real file systems: Linux, root, loop devices, FUSE,
@@ -61,13 +62,9 @@ public final class LabRequirements {
   }
 
   static Optional<String> sentence(List<String> lacking) {
-    if (lacking.isEmpty()) {
-      return Optional.empty();
-    }
-    String last = lacking.getLast();
-    List<String> others = lacking.subList(0, lacking.size() - 1);
-    return Optional.of(
-        PREFIX + (others.isEmpty() ? last : String.join(", ", others) + " and " + last));
+    return lacking.isEmpty()
+        ? Optional.empty()
+        : Optional.of(PREFIX + Phrases.listed("and", lacking));
   }
 
   private static boolean mayMount() {

@@ -26,13 +26,7 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
 
   private static final int AUTOCLEAR = 4;
 
-  /** Available since Linux 5.8; older kernels need several calls. */
   private static final long LOOP_CONFIGURE = 0x4C0A;
-
-  private static final long LOOP_SET_FD = 0x4C00;
-  private static final long LOOP_CLR_FD = 0x4C01;
-  private static final long LOOP_SET_STATUS64 = 0x4C04;
-  private static final long LOOP_SET_DIRECT_IO = 0x4C08;
   private static final long LOOP_CTL_GET_FREE = 0x4C82;
   private static final long BLKFLSBUF = IoctlNumbers.HERE.flushBuffers();
 
@@ -40,7 +34,6 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
   private static final int CONFIG_BYTES = 304;
 
   private static final int CONFIG_INFO_OFFSET = 8;
-  private static final int INFO_BYTES = 232;
   private static final int INFO_FLAGS_OFFSET = 52;
 
   /** Another process may take a free device between the search and the configuration. */
@@ -51,19 +44,10 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
 
   private static final int POLL_INTERVAL_NS = 100_000;
 
-  /** Attaches a backing file to a free device. Returns 0, or a negated error number. */
-  interface Configuration {
-    int of(int fd, int backingFd, int flags);
-  }
-
   /**
    * Returns a device over the open file {@code backingFd}, which the kernel then holds open itself.
    */
   static LoopDevice over(int backingFd, int flags) throws IOException {
-    return over(backingFd, flags, orInSteps(LoopDevice::configureAtOnce));
-  }
-
-  static LoopDevice over(int backingFd, int flags, Configuration configuration) throws IOException {
     int control = SystemCalls.openOrThrow("/dev/loop-control", SystemCalls.O_RDWR);
     try {
       for (int i = 0; i < TRIES; i++) {
@@ -72,7 +56,7 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
                 SystemCalls.ioctl(control, LOOP_CTL_GET_FREE, 0), "get a free loop device");
         Path path = node(number);
         int fd = SystemCalls.openOrThrow(path.toString(), SystemCalls.O_RDWR);
-        int result = configuration.of(fd, backingFd, flags | AUTOCLEAR);
+        int result = configure(fd, backingFd, flags | AUTOCLEAR);
         if (result == 0) {
           return new LoopDevice(path, fd);
         }
@@ -98,25 +82,26 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
    */
   void dropCache() throws IOException {
     AwakeClock clock = new AwakeClock();
-    int exclusive = openExclusively();
+    int exclusive = claim(path);
     while (exclusive == -SystemCalls.EBUSY
         && !isMounted()
         && clock.elapsedNs() < DETACH_TIMEOUT_MS * 1_000_000L) {
       LockSupport.parkNanos(POLL_INTERVAL_NS); // another process may look at it for a moment
-      exclusive = openExclusively();
+      exclusive = claim(path);
     }
     SystemCalls.checked(exclusive, "open " + path + " exclusively (it must be unmounted)");
-    SystemCalls.close(exclusive);
     SystemCalls.checked(SystemCalls.ioctl(fd, BLKFLSBUF, 0), "drop the page cache of " + path);
   }
 
-  private boolean isMounted() throws IOException {
+  private boolean isMounted() {
     return Mount.all(KernelFiles.live()).stream()
         .anyMatch(mount -> mount.source().equals(path.toString()));
   }
 
-  private int openExclusively() {
-    return SystemCalls.open(path.toString(), SystemCalls.O_RDONLY | O_EXCL);
+  /** Opens a device exclusively and closes it again. Returns 0, or a negated error number. */
+  static int claim(Path device) {
+    int fd = SystemCalls.open(device.toString(), SystemCalls.O_RDONLY | O_EXCL);
+    return fd < 0 ? fd : SystemCalls.close(fd);
   }
 
   @Override
@@ -138,41 +123,14 @@ record LoopDevice(Path path, int fd) implements AutoCloseable {
     return KernelFiles.text(folder.resolve("loop/backing_file")).orElse("");
   }
 
-  /** Returns a configuration that falls back to the older calls if the kernel lacks the new one. */
-  static Configuration orInSteps(Configuration atOnce) {
-    return (fd, backingFd, flags) -> {
-      int result = atOnce.of(fd, backingFd, flags);
-      boolean unknown = result == -SystemCalls.EINVAL || result == -SystemCalls.ENOTTY;
-      return unknown ? configureInSteps(fd, backingFd, flags) : result;
-    };
-  }
-
-  private static int configureAtOnce(int fd, int backingFd, int flags) {
+  /** Attaches a backing file to a free device. Returns 0, or a negated error number. */
+  private static int configure(int fd, int backingFd, int flags) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment config = arena.allocate(CONFIG_BYTES, Long.BYTES);
       config.set(JAVA_INT, 0, backingFd);
       config.set(JAVA_INT, CONFIG_INFO_OFFSET + INFO_FLAGS_OFFSET, flags);
       return SystemCalls.ioctl(fd, LOOP_CONFIGURE, config.address());
     }
-  }
-
-  private static int configureInSteps(int fd, int backingFd, int flags) {
-    int result = SystemCalls.ioctl(fd, LOOP_SET_FD, backingFd);
-    if (result != 0) {
-      return result;
-    }
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment info = arena.allocate(INFO_BYTES, Long.BYTES);
-      info.set(JAVA_INT, INFO_FLAGS_OFFSET, flags & AUTOCLEAR);
-      result = SystemCalls.ioctl(fd, LOOP_SET_STATUS64, info.address());
-    }
-    if (result == 0 && (flags & DIRECT_IO) != 0) {
-      result = SystemCalls.ioctl(fd, LOOP_SET_DIRECT_IO, 1);
-    }
-    if (result != 0) {
-      SystemCalls.ioctl(fd, LOOP_CLR_FD, 0);
-    }
-    return result;
   }
 
   /**

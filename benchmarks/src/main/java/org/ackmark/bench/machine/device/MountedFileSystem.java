@@ -136,11 +136,7 @@ public record MountedFileSystem(Path device, Path folder) implements AutoCloseab
    * is just ending; then its last process does so a moment later.
    */
   private int claimDevice() {
-    int fd = SystemCalls.open(device.toString(), SystemCalls.O_RDONLY | LoopDevice.O_EXCL);
-    if (fd >= 0) {
-      SystemCalls.close(fd);
-    }
-    return fd;
+    return LoopDevice.claim(device);
   }
 
   /**

@@ -42,7 +42,6 @@ public final class SystemCalls {
   static final int EBUSY = 16;
   static final int ENODEV = 19;
   public static final int EINVAL = 22;
-  static final int ENOTTY = 25;
   static final int ENOSPC = 28;
   public static final int ENOSYS = 38;
   static final int EOPNOTSUPP = 95;

@@ -27,16 +27,14 @@ class KernelDifferencesIT {
     assertEquals(pages, FuseFormat.dataPages(pageBytes));
   }
 
-  /** Uses the calls for kernels before Linux 5.8, which later kernels accept too. */
   @ParameterizedTest
   @CsvSource({"0, 0", "16, 1"})
-  void shouldMakeALoopDeviceInSteps(int flags, String direct) throws IOException {
+  void shouldMakeALoopDeviceWithItsFlags(int flags, String direct) throws IOException {
     RealMounts.need();
     Path file = Files.writeString(work.resolve("image"), "through the device ".repeat(4096));
     int backing = SystemCalls.open(file.toString(), SystemCalls.O_RDWR);
     Path device;
-    try (LoopDevice loop =
-        LoopDevice.over(backing, flags, LoopDevice.orInSteps((_, _, _) -> -SystemCalls.EINVAL))) {
+    try (LoopDevice loop = LoopDevice.over(backing, flags)) {
       device = loop.path();
       assertEquals(Files.readString(file), Files.readString(device));
       Path attributes = Path.of("/sys/block", device.getFileName().toString(), "loop");
