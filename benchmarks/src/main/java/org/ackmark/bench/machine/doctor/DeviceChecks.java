@@ -1,10 +1,8 @@
 package org.ackmark.bench.machine.doctor;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.BlockDevice;
@@ -19,18 +17,7 @@ final class DeviceChecks {
 
   private DeviceChecks() {}
 
-  static Map<String, Function<ExaminedMachine, Symptom>> all() {
-    return Map.of(
-        "D07", DeviceChecks::loop,
-        "D11", DeviceChecks::known,
-        "D12", DeviceChecks::flushCounter,
-        "D13", DeviceChecks::writeCache,
-        "D18", DeviceChecks::scheduler,
-        "D22", DeviceChecks::throttled,
-        "D41", DeviceChecks::array);
-  }
-
-  private static Symptom loop(ExaminedMachine s) {
+  static Symptom loop(ExaminedMachine s) {
     if (s.disks().isEmpty()) {
       return Symptom.unknown("loop devices");
     }
@@ -43,7 +30,7 @@ final class DeviceChecks {
         : Symptom.fine("no loop device", evidence);
   }
 
-  private static Symptom known(ExaminedMachine s) {
+  static Symptom known(ExaminedMachine s) {
     return s.directory()
         .describeDevices()
         .map(devices -> Symptom.fine("block device identified", devices))
@@ -54,7 +41,7 @@ final class DeviceChecks {
                 "choose a directory on a block device that is listed in /sys"));
   }
 
-  private static Symptom flushCounter(ExaminedMachine s) {
+  static Symptom flushCounter(ExaminedMachine s) {
     List<BlockDevice> counting = s.directory().countingFlushes();
     if (counting.isEmpty()) { // D11 warns of that
       return Symptom.unknown("counter of device flushes");
@@ -70,7 +57,7 @@ final class DeviceChecks {
             "use Linux 5.5 or later, and avoid containers that hide the device");
   }
 
-  private static Symptom writeCache(ExaminedMachine s) {
+  static Symptom writeCache(ExaminedMachine s) {
     if (s.disks().isEmpty()) {
       return Symptom.unknown(WRITE_CACHE);
     }
@@ -101,7 +88,7 @@ final class DeviceChecks {
                 + " survives a power loss");
   }
 
-  private static Symptom scheduler(ExaminedMachine s) {
+  static Symptom scheduler(ExaminedMachine s) {
     if (s.disks().isEmpty()) {
       return Symptom.unknown("I/O scheduler");
     }
@@ -121,7 +108,7 @@ final class DeviceChecks {
     return Optional.ofNullable(disk.recorded().scheduler());
   }
 
-  private static Symptom array(ExaminedMachine s) {
+  static Symptom array(ExaminedMachine s) {
     String states =
         Stream.concat(
                 s.directory()
@@ -143,7 +130,7 @@ final class DeviceChecks {
   }
 
   /** Reports limits for any device, because in a stack of devices a limit may name any of them. */
-  private static Symptom throttled(ExaminedMachine s) {
+  static Symptom throttled(ExaminedMachine s) {
     List<String> limits = s.machine().cgroup().ioMax();
     return limits.isEmpty()
         ? Symptom.fine("no limit on I/O", "no limit is set in io.max or blkio.throttle")

@@ -1,8 +1,6 @@
 package org.ackmark.bench.machine.doctor;
 
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.ackmark.bench.machine.DirectoryException;
 import org.ackmark.bench.machine.DirectoryException.Reason;
 import org.ackmark.results.model.Quantities;
@@ -17,14 +15,6 @@ final class DirectoryChecks {
 
   private DirectoryChecks() {}
 
-  static Map<String, Function<ExaminedMachine, Symptom>> all() {
-    return Map.of(
-        "D01", DirectoryChecks::usable,
-        "D03", DirectoryChecks::room,
-        "D04", DirectoryChecks::free,
-        "D32", DirectoryChecks::alone);
-  }
-
   /**
    * Returns whether the directory can't be tested at all. Other files in it do not prevent tests.
    */
@@ -32,7 +22,7 @@ final class DirectoryChecks {
     return e.reason() != Reason.FOREIGN_FILES && e.reason() != Reason.IN_USE;
   }
 
-  private static Symptom usable(ExaminedMachine s) {
+  static Symptom usable(ExaminedMachine s) {
     Optional<DirectoryException> unusable =
         s.unusable().filter(e -> isDecisive(e) && e.reason() != Reason.TOO_SMALL);
     return unusable
@@ -40,7 +30,7 @@ final class DirectoryChecks {
         .orElseGet(() -> Symptom.fine("the directory is writable", "a test file was created"));
   }
 
-  private static Symptom room(ExaminedMachine s) {
+  static Symptom room(ExaminedMachine s) {
     String needed = Quantities.size(s.options().requiredBytes()) + " needed";
     return s.unusable()
         .filter(e -> e.reason() == Reason.TOO_SMALL)
@@ -52,7 +42,7 @@ final class DirectoryChecks {
     return Symptom.refusal(title, e.gap().reason(), e.gap().remedy());
   }
 
-  private static Symptom free(ExaminedMachine s) {
+  static Symptom free(ExaminedMachine s) {
     if (s.directory().totalBytes().isEmpty()) {
       return Symptom.unknown(TITLE_FREE);
     }
@@ -66,7 +56,7 @@ final class DirectoryChecks {
             "free at least 10 %: full file systems and SSDs are slower");
   }
 
-  private static Symptom alone(ExaminedMachine s) {
+  static Symptom alone(ExaminedMachine s) {
     Optional<DirectoryException> shared = s.unusable().filter(e -> !isDecisive(e));
     if (shared.isPresent()) {
       return refusal("the directory is in use or contains other files", shared.get());

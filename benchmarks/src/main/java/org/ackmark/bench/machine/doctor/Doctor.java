@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.AvailableMemory;
@@ -19,6 +18,7 @@ import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Mount;
 import org.ackmark.bench.machine.SyncPath;
+import org.ackmark.results.judge.verdict.DurableSyncs;
 import org.ackmark.results.model.Finding;
 import org.ackmark.results.model.environment.Environment;
 
@@ -28,15 +28,46 @@ import org.ackmark.results.model.environment.Environment;
  */
 public final class Doctor {
   private static final Map<String, Function<ExaminedMachine, Symptom>> CHECKS =
-      Stream.of(
-              DirectoryChecks.all(),
-              FileSystemChecks.all(),
-              DeviceChecks.all(),
-              SyncChecks.all(),
-              DurabilityChecks.all(),
-              MachineChecks.all(),
-              NetworkChecks.all())
-          .collect(TreeMap::new, Map::putAll, Map::putAll);
+      Map.ofEntries(
+          Map.entry("D01", DirectoryChecks::usable),
+          Map.entry("D02", FileSystemChecks::memory),
+          Map.entry("D03", DirectoryChecks::room),
+          Map.entry("D04", DirectoryChecks::free),
+          Map.entry("D05", FileSystemChecks::overlay),
+          Map.entry("D06", FileSystemChecks::remote),
+          Map.entry("D07", DeviceChecks::loop),
+          Map.entry("D08", FileSystemChecks::journal),
+          Map.entry("D09", FileSystemChecks::dataJournal),
+          Map.entry("D10", FileSystemChecks::barriers),
+          Map.entry("D11", DeviceChecks::known),
+          Map.entry("D12", DeviceChecks::flushCounter),
+          Map.entry("D13", DeviceChecks::writeCache),
+          Map.entry(DurableSyncs.REACH, DurabilityChecks::reaches),
+          Map.entry("D15", SyncChecks::plausible),
+          Map.entry("D16", SyncChecks::quiet),
+          Map.entry("D17", FileSystemChecks::discard),
+          Map.entry("D18", DeviceChecks::scheduler),
+          Map.entry("D19", FileSystemChecks::direct),
+          Map.entry("D22", DeviceChecks::throttled),
+          Map.entry("D23", MachineChecks::processorLimit),
+          Map.entry("D24", MachineChecks::governor),
+          Map.entry("D25", MachineChecks::turbo),
+          Map.entry("D26", MachineChecks::steal),
+          Map.entry("D27", MachineChecks::virtual),
+          Map.entry("D28", MachineChecks::battery),
+          Map.entry("D29", MachineChecks::clock),
+          Map.entry("D30", MachineChecks::assertions),
+          Map.entry("D31", MachineChecks::slowing),
+          Map.entry("D32", DirectoryChecks::alone),
+          Map.entry("D33", NetworkChecks::up),
+          Map.entry("D35", NetworkChecks::errors),
+          Map.entry("D36", NetworkChecks::packets),
+          Map.entry("D37", NetworkChecks::tcp),
+          Map.entry("D38", FileSystemChecks::preparation),
+          Map.entry("D39", MachineChecks::stalls),
+          Map.entry(DurableSyncs.FOLLOWED, DurabilityChecks::followed),
+          Map.entry("D41", DeviceChecks::array),
+          Map.entry("D42", MachineChecks::memory));
 
   /**
    * These checks find out whether the directory is writable, is on a disk, and has enough space.
@@ -116,6 +147,7 @@ public final class Doctor {
 
   private static List<Finding> answers(ExaminedMachine subject, boolean decisive) {
     return CHECKS.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey())
         .filter(check -> DECISIVE.contains(check.getKey()) == decisive)
         .map(check -> check.getValue().apply(subject).finding(check.getKey()))
         .toList();

@@ -1,8 +1,6 @@
 package org.ackmark.bench.machine.doctor;
 
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.ackmark.bench.machine.SyncWitness;
 import org.ackmark.results.judge.verdict.DurableSyncs;
 import org.ackmark.results.judge.verdict.Gap;
@@ -18,13 +16,7 @@ final class DurabilityChecks {
 
   private DurabilityChecks() {}
 
-  static Map<String, Function<ExaminedMachine, Symptom>> all() {
-    return Map.of(
-        DurableSyncs.REACH, DurabilityChecks::reaches,
-        DurableSyncs.FOLLOWED, DurabilityChecks::followed);
-  }
-
-  private static Symptom reaches(ExaminedMachine s) {
+  static Symptom reaches(ExaminedMachine s) {
     if (s.trials().failure().isPresent()) {
       return Symptom.refusal(
           "a write or a sync failed",
@@ -47,7 +39,7 @@ final class DurabilityChecks {
         .showing(Finding.Fact.SYNCS_REACH_DEVICE);
   }
 
-  private static Symptom followed(ExaminedMachine s) {
+  static Symptom followed(ExaminedMachine s) {
     return lost(s)
         .filter(_ -> dropped(s).isEmpty())
         .map(gap ->

@@ -1,8 +1,6 @@
 package org.ackmark.bench.machine.doctor;
 
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.ackmark.bench.machine.Mount;
 
 /**
@@ -11,19 +9,6 @@ import org.ackmark.bench.machine.Mount;
  */
 final class FileSystemChecks {
   private FileSystemChecks() {}
-
-  static Map<String, Function<ExaminedMachine, Symptom>> all() {
-    return Map.of(
-        "D02", FileSystemChecks::memory,
-        "D05", FileSystemChecks::overlay,
-        "D06", FileSystemChecks::remote,
-        "D08", FileSystemChecks::journal,
-        "D09", FileSystemChecks::dataJournal,
-        "D10", FileSystemChecks::barriers,
-        "D17", FileSystemChecks::discard,
-        "D19", FileSystemChecks::direct,
-        "D38", FileSystemChecks::preparation);
-  }
 
   private static boolean is(ExaminedMachine s, String type) {
     return s.directory().fileSystem().equals(type);
@@ -34,7 +19,7 @@ final class FileSystemChecks {
   }
 
   /** Checks the type, because {@code O_DIRECT} and syncs succeed on tmpfs too. */
-  private static Symptom memory(ExaminedMachine s) {
+  static Symptom memory(ExaminedMachine s) {
     return s.directory().mount().map(Mount::memory).orElse(false)
         ? Symptom.refusal(
             "the directory is in memory: no write reaches a disk",
@@ -43,7 +28,7 @@ final class FileSystemChecks {
         : Symptom.fine("not an in-memory file system", type(s));
   }
 
-  private static Symptom overlay(ExaminedMachine s) {
+  static Symptom overlay(ExaminedMachine s) {
     boolean overlay = is(s, "overlay") || is(s, "aufs");
     return overlay
         ? Symptom.warning(
@@ -53,7 +38,7 @@ final class FileSystemChecks {
         : Symptom.fine("not an overlay file system", type(s));
   }
 
-  private static Symptom remote(ExaminedMachine s) {
+  static Symptom remote(ExaminedMachine s) {
     return s.directory().mount().map(Mount::remote).orElse(false)
         ? Symptom.warning(
             "the directory is on a network or FUSE file system",
@@ -62,7 +47,7 @@ final class FileSystemChecks {
         : Symptom.fine("a local file system", type(s));
   }
 
-  private static Symptom journal(ExaminedMachine s) {
+  static Symptom journal(ExaminedMachine s) {
     Optional<Boolean> journal = s.directory().journal();
     if (journal.isEmpty()) {
       return is(s, "ext4") ? Symptom.unknown("ext4 journal") : Symptom.fine("not ext4", type(s));
@@ -76,7 +61,7 @@ final class FileSystemChecks {
                 + " servers also run without a journal");
   }
 
-  private static Symptom dataJournal(ExaminedMachine s) {
+  static Symptom dataJournal(ExaminedMachine s) {
     return s.mountedWith("data=journal")
         ? Symptom.warning(
             "all data goes through the journal",
@@ -86,7 +71,7 @@ final class FileSystemChecks {
         : Symptom.fine("file data is not journalled", "data=journal is not set");
   }
 
-  private static Symptom barriers(ExaminedMachine s) {
+  static Symptom barriers(ExaminedMachine s) {
     boolean off = s.mountedWith("nobarrier") || s.mountedWith("barrier=0");
     if (off && s.syncPath().verdict().passed()) {
       return Symptom.fine("write barriers are not needed", "the device has no volatile cache");
@@ -101,7 +86,7 @@ final class FileSystemChecks {
             "this mount does not disable write barriers", "neither nobarrier nor barrier=0 is set");
   }
 
-  private static Symptom discard(ExaminedMachine s) {
+  static Symptom discard(ExaminedMachine s) {
     if (s.mountedWith("discard=async")) {
       return Symptom.note(
           "deleting a file sends discard requests later, in the background",
@@ -117,7 +102,7 @@ final class FileSystemChecks {
             "deleting a file sends no discard requests", "mount option discard is not set");
   }
 
-  private static Symptom direct(ExaminedMachine s) {
+  static Symptom direct(ExaminedMachine s) {
     if (s.trials().directRefusal().isPresent()) {
       return Symptom.warning(
           "O_DIRECT is not supported: direct I/O methods will be skipped",
@@ -132,7 +117,7 @@ final class FileSystemChecks {
         : Symptom.fine("O_DIRECT", "not rejected by the file system");
   }
 
-  private static Symptom preparation(ExaminedMachine s) {
+  static Symptom preparation(ExaminedMachine s) {
     return s.directory().mount().map(Mount::copiesOnWrite).orElse(false)
         ? Symptom.note(
             "the file system is copy-on-write, so zero-filling log files in advance only wastes"

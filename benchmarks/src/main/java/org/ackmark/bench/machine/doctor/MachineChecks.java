@@ -2,10 +2,8 @@ package org.ackmark.bench.machine.doctor;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.results.judge.limit.MachineUse;
@@ -26,22 +24,7 @@ final class MachineChecks {
 
   private MachineChecks() {}
 
-  static Map<String, Function<ExaminedMachine, Symptom>> all() {
-    return Map.ofEntries(
-        Map.entry("D42", MachineChecks::memory),
-        Map.entry("D23", MachineChecks::processorLimit),
-        Map.entry("D24", MachineChecks::governor),
-        Map.entry("D25", MachineChecks::turbo),
-        Map.entry("D26", MachineChecks::steal),
-        Map.entry("D27", MachineChecks::virtual),
-        Map.entry("D28", MachineChecks::battery),
-        Map.entry("D29", MachineChecks::clock),
-        Map.entry("D30", MachineChecks::assertions),
-        Map.entry("D31", MachineChecks::slowing),
-        Map.entry("D39", MachineChecks::stalls));
-  }
-
-  private static Symptom memory(ExaminedMachine s) {
+  static Symptom memory(ExaminedMachine s) {
     long bytes = s.availableBytes();
     if (bytes == Long.MAX_VALUE) {
       return Symptom.unknown("available memory");
@@ -53,7 +36,7 @@ final class MachineChecks {
         : Symptom.fine("available memory", evidence);
   }
 
-  private static Symptom processorLimit(ExaminedMachine s) {
+  static Symptom processorLimit(ExaminedMachine s) {
     Double cpus = s.machine().cgroup().cpus();
     if (cpus == null) {
       return Symptom.fine("no CPU quota", "no quota is set in cpu.max or cpu.cfs_quota_us");
@@ -64,7 +47,7 @@ final class MachineChecks {
         "run outside the cgroup, unless you want to measure with this limit");
   }
 
-  private static Symptom governor(ExaminedMachine s) {
+  static Symptom governor(ExaminedMachine s) {
     String governor = s.machine().cpu().governor();
     if (governor == null) {
       return Symptom.fine(
@@ -78,7 +61,7 @@ final class MachineChecks {
             "cpupower frequency-set -g performance");
   }
 
-  private static Symptom turbo(ExaminedMachine s) {
+  static Symptom turbo(ExaminedMachine s) {
     return s.machine()
         .facts()
         .value("turbo")
@@ -93,7 +76,7 @@ final class MachineChecks {
         .orElseGet(() -> Symptom.unknown("turbo"));
   }
 
-  private static Symptom steal(ExaminedMachine s) {
+  static Symptom steal(ExaminedMachine s) {
     Optional<Double> steal = s.trials().watch().flatMap(IdleWatch::stealPercent);
     if (steal.isEmpty()) {
       return Symptom.unknown("CPU steal time");
@@ -107,7 +90,7 @@ final class MachineChecks {
             "use a dedicated machine, or measure more blocks");
   }
 
-  private static Symptom stalls(ExaminedMachine s) {
+  static Symptom stalls(ExaminedMachine s) {
     Optional<MachineUse> use = s.trials().underLoad();
     String evidence = use.flatMap(MachineUse::describeStalls).orElse(null);
     if (evidence == null) {
@@ -122,7 +105,7 @@ final class MachineChecks {
         : Symptom.fine("the machine does not stall under load", evidence);
   }
 
-  private static Symptom virtual(ExaminedMachine s) {
+  static Symptom virtual(ExaminedMachine s) {
     return switch (s.machine().kernel().virtualization()) {
       case null -> Symptom.unknown("virtualisation");
       case "none" -> Symptom.fine("not a virtual machine", "no hypervisor flag in /proc/cpuinfo");
@@ -134,7 +117,7 @@ final class MachineChecks {
     };
   }
 
-  private static Symptom battery(ExaminedMachine s) {
+  static Symptom battery(ExaminedMachine s) {
     return s.machine().facts().value("onBattery").equals(Optional.of(true))
         ? Symptom.warning(
             "the machine runs on its battery",
@@ -143,7 +126,7 @@ final class MachineChecks {
         : Symptom.fine("not on battery", "no battery is discharging");
   }
 
-  private static Symptom clock(ExaminedMachine s) {
+  static Symptom clock(ExaminedMachine s) {
     String clock = s.machine().kernel().clockSource();
     if (clock == null) {
       return Symptom.unknown("clock source");
@@ -156,13 +139,13 @@ final class MachineChecks {
         : Symptom.fine("clock source", clock);
   }
 
-  private static Symptom assertions(ExaminedMachine s) {
+  static Symptom assertions(ExaminedMachine s) {
     return s.machine().jdk().assertionsEnabled()
         ? Symptom.warning("Java assertions are enabled", "started with -ea", "start without -ea")
         : Symptom.fine("Java assertions are disabled", "not started with -ea");
   }
 
-  private static Symptom slowing(ExaminedMachine s) {
+  static Symptom slowing(ExaminedMachine s) {
     List<String> slowing =
         s.machine().jdk().arguments().stream()
             .filter(

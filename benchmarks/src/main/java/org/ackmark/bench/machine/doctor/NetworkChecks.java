@@ -2,9 +2,7 @@ package org.ackmark.bench.machine.doctor;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.IdleWatch;
@@ -17,14 +15,6 @@ final class NetworkChecks {
   private static final String LINKS = "network interfaces";
 
   private NetworkChecks() {}
-
-  static Map<String, Function<ExaminedMachine, Symptom>> all() {
-    return Map.of(
-        "D33", NetworkChecks::up,
-        "D35", NetworkChecks::errors,
-        "D36", NetworkChecks::packets,
-        "D37", NetworkChecks::tcp);
-  }
 
   private static List<NetworkInterface> physical(ExaminedMachine s) {
     return s.machine().networkInterfaces().stream().filter(NetworkInterface::physical).toList();
@@ -43,7 +33,7 @@ final class NetworkChecks {
   }
 
   /** An interface that is down beside one that is up is usually just not connected. */
-  private static Symptom up(ExaminedMachine s) {
+  static Symptom up(ExaminedMachine s) {
     List<NetworkInterface> all = physical(s);
     if (all.isEmpty()) {
       return Symptom.fine(LINKS, "no physical interface, so replicas must run on this machine");
@@ -76,7 +66,7 @@ final class NetworkChecks {
     return Optional.ofNullable(value).map(Object::toString).orElse("?");
   }
 
-  private static Symptom errors(ExaminedMachine s) {
+  static Symptom errors(ExaminedMachine s) {
     long errors = s.trials().watch().map(IdleWatch::networkErrors).orElse(0L);
     return errors > 0
         ? Symptom.note(
@@ -86,7 +76,7 @@ final class NetworkChecks {
         : Symptom.fine("no network errors during the check", "statistics/*_errors");
   }
 
-  private static Symptom packets(ExaminedMachine s) {
+  static Symptom packets(ExaminedMachine s) {
     List<NetworkInterface> small =
         notDown(s).filter(it -> it.mtuBytes() != null && it.mtuBytes() < USUAL_MTU_BYTES).toList();
     long loopback = s.number("loopbackMtuBytes").orElse(0L);
@@ -104,7 +94,7 @@ final class NetworkChecks {
             "state the MTU when you report results for remote replicas");
   }
 
-  private static Symptom tcp(ExaminedMachine s) {
+  static Symptom tcp(ExaminedMachine s) {
     String evidence =
         "%s, tcp_autocorking=%s, tcp_slow_start_after_idle=%s, busy_poll=%s"
             .formatted(

@@ -1,9 +1,7 @@
 package org.ackmark.bench.machine.doctor;
 
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.results.model.Finding;
 import org.ackmark.results.model.Quantities;
@@ -17,13 +15,7 @@ final class SyncChecks {
 
   private SyncChecks() {}
 
-  static Map<String, Function<ExaminedMachine, Symptom>> all() {
-    return Map.of(
-        "D15", SyncChecks::plausible,
-        "D16", SyncChecks::quiet);
-  }
-
-  private static Symptom plausible(ExaminedMachine s) {
+  static Symptom plausible(ExaminedMachine s) {
     Optional<FlushTrial> trial = s.trials().flush();
     if (trial.isEmpty()) {
       return Symptom.unknown("sync latency");
@@ -50,7 +42,7 @@ final class SyncChecks {
         : Symptom.fine("sync latency", evidence);
   }
 
-  private static Symptom quiet(ExaminedMachine s) {
+  static Symptom quiet(ExaminedMachine s) {
     Optional<Double> busy = s.trials().watch().flatMap(IdleWatch::busyPercent);
     if (s.trials().watch().isEmpty()) {
       return Symptom.unknown("background disk activity");
