@@ -21,11 +21,7 @@ public final class BusyCpus {
    */
   public static Optional<BusyCpus> fromNow() {
     KernelFiles files = KernelFiles.live();
-    long cpus =
-        files.proc("stat").stream()
-            .flatMap(String::lines)
-            .filter(line -> line.matches("cpu[0-9].*"))
-            .count();
+    int cpus = CpuTime.ofEach(files, _ -> true).size();
     boolean whole =
         cpus == Runtime.getRuntime().availableProcessors() && new LostCpu(files).quota().isEmpty();
     return CpuTime.read(files).filter(_ -> whole).map(first -> new BusyCpus(files, first));
@@ -35,10 +31,6 @@ public final class BusyCpus {
   public Optional<Double> takePercent() {
     CpuTime before = last;
     last = CpuTime.read(files).orElse(before);
-    long total = last.totalTicks() - before.totalTicks();
-    return total <= 0
-        ? Optional.empty()
-        : Optional.of(
-            Math.clamp(100 - 100.0 * (last.idleTicks() - before.idleTicks()) / total, 0, 100));
+    return last.idleShareSince(before).map(idle -> Math.clamp(100 - 100 * idle, 0, 100));
   }
 }

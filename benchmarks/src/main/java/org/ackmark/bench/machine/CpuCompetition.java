@@ -101,24 +101,10 @@ public final class CpuCompetition {
   }
 
   private Optional<Reading> read() {
-    long allTicks = 0;
-    long idleTicks = 0;
-    long userTicks = 0;
-    int counted = 0;
-    for (String line : KernelFiles.lines(files.proc().resolve("stat"))) {
-      if (line.startsWith("cpu") && !line.startsWith("cpu ")) {
-        // number, user, nice, system, idle, iowait, irq, softirq, steal
-        String[] fields = line.substring("cpu".length()).split(" ", -1);
-        if (cpus.get((int) number(fields, 0))) {
-          counted++;
-          userTicks += number(fields, 1) + number(fields, 2);
-          idleTicks += number(fields, 4) + number(fields, 5);
-          for (int i = 1; i <= 8; i++) {
-            allTicks += number(fields, i);
-          }
-        }
-      }
-    }
+    List<CpuTime> allowed = CpuTime.ofEach(files, cpus::get);
+    long allTicks = allowed.stream().mapToLong(CpuTime::totalTicks).sum();
+    long idleTicks = allowed.stream().mapToLong(CpuTime::idleTicks).sum();
+    long userTicks = allowed.stream().mapToLong(CpuTime::userTicks).sum();
     for (long pid : pids) {
       Optional<TaskStat> stat = TaskStat.of(files.proc().resolve(Long.toString(pid)));
       if (stat.isEmpty()) {
@@ -126,7 +112,7 @@ public final class CpuCompetition {
       }
       userTicks -= stat.get().ticks(TaskStat.USER_TIME);
     }
-    return Optional.of(new Reading(allTicks, idleTicks, userTicks, counted, threads()))
+    return Optional.of(new Reading(allTicks, idleTicks, userTicks, allowed.size(), threads()))
         .filter(it -> !it.threads.isEmpty());
   }
 
@@ -136,14 +122,11 @@ public final class CpuCompetition {
       for (String id : KernelFiles.names(files.proc().resolve(pid + "/task"))) {
         files
             .proc(pid + "/task/" + id + "/schedstat")
-            .map(line -> line.split(" ", -1))
-            .ifPresent(times -> threads.put(id, new Scheduled(number(times, 0), number(times, 1))));
+            .map(KernelFiles::numbers)
+            .filter(times -> times.length > 1)
+            .ifPresent(times -> threads.put(id, new Scheduled(times[0], times[1])));
       }
     }
     return threads;
-  }
-
-  private static long number(String[] fields, int index) {
-    return index < fields.length ? KernelFiles.parse(fields[index]).orElse(0L) : 0;
   }
 }

@@ -33,9 +33,6 @@ public final class IdleCpu {
   }
 
   private static Optional<Double> idleSince(CpuTime then) {
-    return CpuTime.read(KernelFiles.live())
-        .filter(now -> now.totalTicks() > then.totalTicks())
-        .map(now ->
-            (double) (now.idleTicks() - then.idleTicks()) / (now.totalTicks() - then.totalTicks()));
+    return CpuTime.read(KernelFiles.live()).flatMap(now -> now.idleShareSince(then));
   }
 }

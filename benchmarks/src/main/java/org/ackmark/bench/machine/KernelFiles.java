@@ -56,7 +56,7 @@ public record KernelFiles(Path proc, Path sys) {
       }
       String text = bytes.toString(StandardCharsets.UTF_8).strip();
       return text.isEmpty() ? Optional.empty() : Optional.of(text);
-    } catch (IOException | SecurityException e) {
+    } catch (IOException e) {
       return Optional.empty();
     }
   }
@@ -141,7 +141,7 @@ public record KernelFiles(Path proc, Path sys) {
   static Optional<Path> real(Path link) {
     try {
       return Optional.of(link.toRealPath());
-    } catch (IOException | SecurityException e) {
+    } catch (IOException e) {
       return Optional.empty();
     }
   }

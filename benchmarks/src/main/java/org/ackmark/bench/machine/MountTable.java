@@ -74,7 +74,7 @@ record MountTable(List<Mount> mounts, List<Mount> reachable) {
   private static Path real(Path directory) {
     try {
       return directory.toRealPath();
-    } catch (IOException | SecurityException e) {
+    } catch (IOException e) {
       Path path = directory.toAbsolutePath().normalize();
       return path.getParent() == null ? path : real(path.getParent()).resolve(path.getFileName());
     }

@@ -41,6 +41,7 @@ import org.ackmark.wal.store.LogOpener;
 import org.ackmark.wal.store.LogStore;
 import org.ackmark.wal.store.StoreOptions;
 import org.ackmark.wal.store.Versioned;
+import org.apache.commons.io.function.IOFunction;
 
 /**
  * A key-value store for testing leader failover. It runs on a replicated log within this process,
@@ -218,19 +219,15 @@ public final class FailoverStore implements KeyValue {
     return atLeader(store -> store);
   }
 
-  private interface Query<T> {
-    T on(LogStore store) throws IOException;
-  }
-
   /** Asks the leader's store, and holds off a failover meanwhile. */
-  private <T> T atLeader(Query<T> query) throws IOException {
+  private <T> T atLeader(IOFunction<LogStore, T> query) throws IOException {
     gate.readLock().lock();
     try {
       if (failure != null) {
         throw new IOException(
             "no replica could take over as leader: " + failure.getMessage(), failure);
       }
-      return query.on(lead.store);
+      return query.apply(lead.store);
     } finally {
       gate.readLock().unlock();
     }

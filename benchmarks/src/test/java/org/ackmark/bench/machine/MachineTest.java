@@ -141,8 +141,15 @@ class MachineTest {
 
   @Test
   void shouldComputeTheStolenShare() {
-    CpuTime earlier = new CpuTime(1_000, 10, 0);
-    assertEquals(5.0, new CpuTime(1_200, 20, 0).stealPercentSince(earlier));
+    CpuTime earlier = new CpuTime(1_000, 10, 0, 0);
+    assertEquals(5.0, new CpuTime(1_200, 20, 0, 0).stealPercentSince(earlier));
     assertEquals(0.0, earlier.stealPercentSince(earlier));
+  }
+
+  @Test
+  void shouldGiveNoIdleShareUntilTimeHasPassed() {
+    CpuTime earlier = new CpuTime(1_000, 0, 100, 0);
+    assertEquals(Optional.of(0.25), new CpuTime(1_200, 0, 150, 0).idleShareSince(earlier));
+    assertEquals(Optional.empty(), earlier.idleShareSince(earlier));
   }
 }

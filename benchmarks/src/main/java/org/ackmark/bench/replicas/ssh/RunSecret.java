@@ -34,8 +34,7 @@ final class RunSecret implements AutoCloseable {
   private static Path descriptorOf(Path file) {
     Path self = Path.of("/proc/self");
     Path all = KernelFiles.link(self).map(self::resolveSibling).orElse(self).resolve("fd");
-    return KernelFiles.names(all).stream()
-        .map(all::resolve)
+    return KernelFiles.entries(all)
         .filter(descriptor -> KernelFiles.link(descriptor).equals(Optional.of(file)))
         .findFirst()
         .orElse(file);
