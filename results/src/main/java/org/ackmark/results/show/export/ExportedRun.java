@@ -2,6 +2,7 @@ package org.ackmark.results.show.export;
 
 import java.util.List;
 import org.ackmark.results.model.Arm;
+import org.ackmark.results.model.Groups;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Run;
 import org.ackmark.results.model.environment.Environment;
@@ -23,7 +24,9 @@ public record ExportedRun(
 
   /** Returns the points, each with its observations, in the order of their first observation. */
   List<PointSeries> points() {
-    return PointSeries.of(observations);
+    return Groups.by(observations, Observation::point).values().stream()
+        .map(alike -> new PointSeries(alike.getFirst().point(), alike))
+        .toList();
   }
 
   /** Returns the measured commit as {@code git describe} marks it, or {@code unknown}. */

@@ -28,20 +28,18 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>The {@code jvm} and {@code jvmArgs} fields hold placeholders, because the real arguments
  * differ between forks and contain local paths.
  */
-final class JmhExporter {
+record JmhExporter(ExportedRun run, PointSeries series) {
   private static final String NAME_PREFIX = "org.ackmark.";
   private static final double NS_PER_US = 1e3;
 
-  private JmhExporter() {}
-
   static List<ExportFile> export(List<ExportedRun> runs) {
     ExportedRun run = runs.getFirst();
-    ArrayNode results = JsonNodeFactory.instance.arrayNode();
-    run.points().forEach(series -> results.add(result(run, series)));
+    List<ObjectNode> results =
+        run.points().stream().map(it -> new JmhExporter(run, it).result()).toList();
     return List.of(new ExportFile("jmh-export.json", JsonText.pretty(results)));
   }
 
-  private static ObjectNode result(ExportedRun run, PointSeries series) {
+  private ObjectNode result() {
     ExportMetric headline = series.headline();
     Point point = series.point();
     ObjectNode result = JsonNodeFactory.instance.objectNode();
@@ -49,13 +47,13 @@ final class JmhExporter {
     result.put("benchmark", name(point));
     result.put("mode", headline.rate() ? "thrpt" : "ss");
     result.put("threads", point.threadKind().blocks() ? point.writers() : 1);
-    result.put("forks", forks(run, series).size());
+    result.put("forks", forks().size());
     putJvm(result, run.environment().jdk());
-    putTimes(result, run, series);
+    putTimes(result);
     result.set("params", params(point));
     String unit = headline.rate() ? "ops/s" : "us/op";
-    result.set("primaryMetric", metric(run, series, primaryValues(series, headline), unit));
-    result.set("secondaryMetrics", secondary(run, series, headline));
+    result.set("primaryMetric", metric(primaryValues(headline), unit));
+    result.set("secondaryMetrics", secondary(headline));
     if (run.run().logGit() != null) { // among the parameters, it would start a new series
       result.put("commit", run.commit());
     }
@@ -78,16 +76,14 @@ final class JmhExporter {
     result.put("vmVersion", jdk.version());
   }
 
-  private static void putTimes(ObjectNode result, ExportedRun run, PointSeries series) {
+  private void putTimes(ObjectNode result) {
     long warmUpNs = run.run().profile().at("/observation/warmUpNs").longValue(0);
     long[] durations =
         series.observations().stream().mapToLong(Observation::durationNs).sorted().toArray();
     result.put("warmupIterations", warmUpNs > 0 ? 1 : 0);
     result.put("warmupTime", warmUpNs + " ns");
     result.put("warmupBatchSize", 1);
-    result.put(
-        "measurementIterations",
-        forks(run, series).stream().mapToInt(List::size).min().orElseThrow());
+    result.put("measurementIterations", forks().stream().mapToInt(List::size).min().orElseThrow());
     result.put("measurementTime", durations[durations.length / 2] + " ns");
     result.put("measurementBatchSize", 1);
   }
@@ -103,18 +99,18 @@ final class JmhExporter {
     return params;
   }
 
-  private static double[] primaryValues(PointSeries series, ExportMetric headline) {
+  private double[] primaryValues(ExportMetric headline) {
     double[] values = series.values(headline);
     return headline.rate()
         ? values
         : Arrays.stream(values).map(value -> value / NS_PER_US).toArray();
   }
 
-  private static ObjectNode secondary(ExportedRun run, PointSeries series, ExportMetric headline) {
+  private ObjectNode secondary(ExportMetric headline) {
     ObjectNode secondary = JsonNodeFactory.instance.objectNode();
     for (ExportMetric metric : series.metrics()) {
       if (!metric.equals(headline)) {
-        secondary.set(metric.field(), metric(run, series, series.values(metric), unit(metric)));
+        secondary.set(metric.field(), metric(series.values(metric), unit(metric)));
       }
     }
     return secondary;
@@ -131,20 +127,19 @@ final class JmhExporter {
     return (counted + "/" + metric.per()).toLowerCase(Locale.ROOT);
   }
 
-  private static ObjectNode metric(
-      ExportedRun run, PointSeries series, double[] values, String unit) {
+  private ObjectNode metric(double[] values, String unit) {
     ObjectNode metric = JsonNodeFactory.instance.objectNode();
     new JmhScore(values).putInto(metric, values);
     metric.put("scoreUnit", unit);
     ArrayNode forks = metric.putArray("rawData");
-    for (List<Integer> fork : forks(run, series)) {
+    for (List<Integer> fork : forks()) {
       fork.stream().mapToDouble(i -> values[i]).forEach(forks.addArray()::add);
     }
     return metric;
   }
 
   /** Returns the indices of each JVM's measurements. */
-  private static Collection<List<Integer>> forks(ExportedRun run, PointSeries series) {
+  private Collection<List<Integer>> forks() {
     boolean shared = series.headline().rate() && ReleaseHabits.sharedOneJvm(run.run());
     List<Observation> all = series.observations();
     return Groups.by(

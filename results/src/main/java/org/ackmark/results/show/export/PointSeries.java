@@ -2,18 +2,11 @@ package org.ackmark.results.show.export;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.ackmark.results.model.Groups;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Point;
 
 /** The repeated measurements of one benchmark configuration, grouped for export. */
 record PointSeries(Point point, List<Observation> observations) {
-  /** Returns one series for each point, in the order of their first observation. */
-  static List<PointSeries> of(List<Observation> observations) {
-    return Groups.by(observations, Observation::point).entrySet().stream()
-        .map(group -> new PointSeries(group.getKey(), group.getValue()))
-        .toList();
-  }
 
   /** Returns the metrics that every observation has; the others would be a biased sample. */
   List<ExportMetric> metrics() {

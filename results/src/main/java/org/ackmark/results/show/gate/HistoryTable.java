@@ -157,7 +157,7 @@ public final class HistoryTable {
     return String.join("; ", notes);
   }
 
-  private static String dated(Annotation note) {
+  public static String dated(Annotation note) {
     return note.date() + ": " + note.text();
   }
 

@@ -2,7 +2,6 @@ package org.ackmark.results.show.report;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.ackmark.results.judge.answer.Answers;
 import org.ackmark.results.judge.answer.LoadAnswer;
 import org.ackmark.results.judge.sweep.Sweep;
@@ -10,7 +9,6 @@ import org.ackmark.results.judge.tradeoff.Tradeoff;
 import org.ackmark.results.judge.tradeoff.Tradeoffs;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Replication;
-import org.ackmark.results.show.report.chart.Chart;
 import org.ackmark.results.show.report.chart.Charts;
 import org.ackmark.results.show.report.svg.Element;
 import org.ackmark.results.show.report.view.RunView;
@@ -33,16 +31,13 @@ final class AnswerSection {
     if (!run.run().claimsFigures()) {
       return opening.add(HtmlText.of(WorkingVariants.document(run.observations())));
     }
-    new RunNotes(run).alarms().forEach(said -> opening.add(Html.text("p", "alarm", said)));
+    opening.add(Html.paragraphs("alarm", new RunNotes(run).alarms()));
     objectives(run).forEach(said -> opening.add(Html.text("p", "found", Wrapping.unbroken(said))));
     run.tuned()
         .ifPresent(it ->
             opening
                 .add(HtmlText.of(TuneText.evidence(it)))
-                .add(
-                    Html.folded(
-                        "Diagnoses and other settings",
-                        Element.of("div").add(HtmlText.of(TuneText.details(it))))));
+                .add(HtmlText.folded("Diagnoses and other settings", TuneText.details(it))));
     content
         .overridden()
         .forEach(said -> opening.add(Html.text("p", "alarm", Wrapping.unbroken(said))));
@@ -57,7 +52,7 @@ final class AnswerSection {
     }
     // Without a recommendation the notes give the reason, which a reader needs before any chart.
     if (answers.all().isEmpty()) {
-      answers.notes().forEach(note -> opening.add(Html.text("p", "alarm", note)));
+      opening.add(Html.paragraphs("alarm", answers.notes()));
     }
     lead.ifPresent(opening::add);
     if (!answers.all().isEmpty()) {
@@ -68,8 +63,7 @@ final class AnswerSection {
                 .add(TradeoffPicture.badge(i))
                 .text(Wrapping.unbroken(answers.merged().get(i).line())));
       }
-      opening.add(list);
-      answers.notes().forEach(note -> opening.add(Html.text("p", "quiet", note)));
+      opening.add(list).add(Html.paragraphs("quiet", answers.notes()));
       if (answers.nextCommand() != null) {
         opening.add(
             Html.text("p", "quiet", Answers.NEXT + " ")
@@ -112,12 +106,6 @@ final class AnswerSection {
     if (lead.isPresent()) {
       return Optional.empty(); // its heading is the finding
     }
-    Stream<Chart<?>> charts = Charts.ALL.stream();
-    return charts.flatMap(chart -> message(chart, run).stream()).findFirst();
-  }
-
-  private static <P> Optional<String> message(Chart<P> chart, RunView run) {
-    List<P> panels = chart.shown(chart.panels(run));
-    return panels.isEmpty() ? Optional.empty() : Optional.of(chart.message(panels));
+    return Charts.ALL.stream().flatMap(chart -> chart.finding(run).stream()).findFirst();
   }
 }

@@ -15,7 +15,7 @@ import org.ackmark.results.text.Columns;
  * benchmark run. Not thread-safe.
  */
 final class ChartSection<P> {
-  private static final double BROAD = 1040;
+
   private static final double HALF = 510;
 
   private final Chart<P> chart;
@@ -62,7 +62,9 @@ final class ChartSection<P> {
   private Element filled(Element section) {
     Side<P> side = sides.getFirst();
     String caption = (chart.reading + " " + chart.remark(side.shown, side.all)).strip();
-    return section.add(figure(0, BROAD, Html.text("figcaption", caption))).add(numbers(side.shown));
+    return section
+        .add(figure(0, Html.BROAD, Html.text("figcaption", caption)))
+        .add(numbers(side.shown));
   }
 
   private Element pair(List<RunView> runs) {
@@ -94,8 +96,7 @@ final class ChartSection<P> {
   }
 
   private Element numbers(List<P> panels) {
-    List<Columns<?>> tables = new ArrayList<>();
-    panels.forEach(panel -> tables.add(chart.numbers(panel)));
+    List<? extends Columns<?>> tables = panels.stream().map(chart::numbers).toList();
     List<List<String>> rows = tables.stream().flatMap(table -> table.cells().stream()).toList();
     Element table = HtmlText.table("Data table: " + chart.heading, tables.getFirst().heads(), rows);
     return Html.folded("Data table", table);

@@ -24,7 +24,7 @@ record CrashPage(Document ending, CrashResult result) {
     if (result.answer() != null) {
       header.add(Html.text("p", result.answer().text()));
     }
-    result.warnings().forEach(warning -> header.add(Html.text("p", "alarm", warning)));
+    header.add(Html.paragraphs("alarm", result.warnings()));
     return new PageFrame("Ackmark: " + result.id(), result.toolVersion())
         .render(header, sections, footer());
   }

@@ -17,7 +17,6 @@ import org.ackmark.results.text.Document;
  * I/O events before the crash.
  */
 final class FailureSection {
-  private static final double BROAD = 1040;
 
   private FailureSection() {}
 
@@ -48,7 +47,7 @@ final class FailureSection {
   private static void draw(Element section, String id, Timeline timeline) {
     TimelineDrawing drawing = new TimelineDrawing(timeline);
     String name = "The events before the crash";
-    Element figure = Html.figure(drawing.picture(), BROAD, id, name, TimelineDrawing.READING);
+    Element figure = Html.figure(drawing.picture(), Html.BROAD, id, name, TimelineDrawing.READING);
     Element table =
         HtmlText.table(name + ", " + id, List.of("time", "where", "event", "fate"), drawing.rows());
     section

@@ -20,9 +20,11 @@ import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Terms;
 import org.ackmark.results.show.gate.Headline;
+import org.ackmark.results.show.gate.HistoryTable;
 import org.ackmark.results.show.report.chart.HistoryChart;
 import org.ackmark.results.show.report.plot.Picture;
 import org.ackmark.results.show.report.svg.Element;
+import org.ackmark.results.show.report.view.Words;
 
 /**
  * Renders a history as one HTML page: the verdict, and a chart for each benchmark, open regressions
@@ -89,20 +91,14 @@ public final class HistoryPage {
   }
 
   private Element verdicts() {
-    Element list = Element.of("ul", "latest");
-    history.latest().forEach(it -> list.add(Html.text("li", capitalised(it.text()))));
+    List<String> items = new ArrayList<>();
+    history.latest().forEach(it -> items.add(it.text()));
     List<String> missing = history.failures().stream().map(Series::title).toList();
     if (!missing.isEmpty()) {
-      list.add(Html.text("li", "No result: " + Phrases.first(MAX_NAMED, ", ", missing)));
+      items.add("No result: " + Phrases.first(MAX_NAMED, ", ", missing));
     }
-    if (history.unknownOrder() != null) {
-      list.add(Html.text("li", capitalised(history.unknownOrder())));
-    }
-    return list;
-  }
-
-  private static String capitalised(String sentence) {
-    return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
+    Stream.ofNullable(history.unknownOrder()).forEach(items::add);
+    return Html.list("latest", items.stream().map(Words::sentence).toList());
   }
 
   /** The script shows these, since they do nothing without it. */
@@ -235,9 +231,7 @@ public final class HistoryPage {
 
   private Element details() {
     Stream<String> later =
-        history.series().stream()
-            .flatMap(it -> it.annotations().stream())
-            .map(it -> it.date() + ": " + it.text());
+        history.series().stream().flatMap(it -> it.annotations().stream()).map(HistoryTable::dated);
     Element list = Element.of("ul", "warnings");
     Stream.concat(
             sessions()

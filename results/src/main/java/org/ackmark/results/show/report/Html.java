@@ -9,6 +9,9 @@ import org.ackmark.results.text.Wrapping;
 
 /** Builds common HTML elements for reports, such as sections and links. */
 final class Html {
+  /** The width of a drawing that fills a section. */
+  static final double BROAD = 1040;
+
   /** The width of a drawing on a phone. */
   private static final double NARROW = 360;
 
@@ -20,6 +23,14 @@ final class Html {
 
   static Element text(String name, String cssClass, String text) {
     return Element.of(name, cssClass).text(text);
+  }
+
+  static List<Element> paragraphs(String cssClass, List<String> texts) {
+    return texts.stream().map(it -> text("p", cssClass, it)).toList();
+  }
+
+  static Element list(String cssClass, List<String> items) {
+    return Element.of("ul", cssClass).add(items.stream().map(it -> text("li", it)).toList());
   }
 
   static Element link(String target, String text) {

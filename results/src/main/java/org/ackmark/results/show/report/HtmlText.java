@@ -37,6 +37,10 @@ final class HtmlText {
     return elements;
   }
 
+  static Element folded(String summary, Document content) {
+    return Html.folded(summary, Element.of("div").add(of(content)));
+  }
+
   private static String css(Tone tone) {
     return tone.name().toLowerCase(Locale.ROOT);
   }

@@ -182,8 +182,7 @@ public final class Page {
     if (race.isEmpty()) {
       return Optional.empty();
     }
-    Element notes = Element.of("div");
-    race.differences().forEach(said -> notes.add(Html.text("p", "quiet", said)));
+    Element notes = Element.of("div").add(Html.paragraphs("quiet", race.differences()));
     return Optional.of(
         Html.section("stores", StoreRace.TITLE, race.answer().orElse("Speed and memory"))
             .add(HtmlText.table("Medians over the blocks", race.columns()))
@@ -306,7 +305,7 @@ public final class Page {
 
     static Optional<Element> section(List<RunView> runs) {
       long all = runs.stream().mapToLong(run -> run.observations().size()).sum();
-      long marked = all - runs.stream().mapToLong(run -> run.count(Status.OK)).sum();
+      long marked = runs.stream().mapToLong(run -> new RunNotes(run).marked()).sum();
       if (marked == 0) {
         return Optional.empty();
       }

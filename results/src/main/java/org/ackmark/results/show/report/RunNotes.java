@@ -178,7 +178,7 @@ record RunNotes(RunView view) {
     return "Rates are medians over %s measurement blocks.".formatted(blocks);
   }
 
-  private long marked() {
+  long marked() {
     return view.observations().size() - view.count(Status.OK);
   }
 }

@@ -84,8 +84,8 @@ final class TradeoffPicture {
       caption.add(Element.of("div").add(letter(i)).text(" " + footnotes.get(i)));
     }
     if (hasLimits()) {
-      Element advice = Element.of("div").add(HtmlText.of(LimitNotes.document(table.rows())));
-      caption.add(Html.folded("What helps against each limit", advice));
+      caption.add(
+          HtmlText.folded("What helps against each limit", LimitNotes.document(table.rows())));
     }
     return Element.of("figure", "tradeoffs").add(grid).add(caption);
   }

@@ -43,7 +43,7 @@ final class WatchPage {
     if (!words.unseen().isEmpty()) {
       sections.add(
           Html.section("unseen", "Not traced", "The trace may not include all of the program's I/O")
-              .add(list(words.unseen())));
+              .add(Html.list("marks", words.unseen())));
     }
     return new PageFrame("Ackmark: watch of " + result.program(), result.toolVersion())
         .render(header(), sections, footer());
@@ -70,12 +70,6 @@ final class WatchPage {
     Element box = Html.verdict(heading, true);
     sentences.forEach(sentence -> box.add(Html.text("p", sentence)));
     return box;
-  }
-
-  private static Element list(List<String> sentences) {
-    Element list = Element.of("ul", "marks");
-    sentences.forEach(sentence -> list.add(Html.text("li", sentence)));
-    return list;
   }
 
   private Element moments() {
@@ -120,7 +114,7 @@ final class WatchPage {
             "Renames",
             unsynced.isEmpty() ? "No traced rename is missing a sync" : "Some renames lack a sync");
     if (!unsynced.isEmpty()) {
-      section.add(list(unsynced));
+      section.add(Html.list("marks", unsynced));
     }
     return section.add(Html.folded("Data table", HtmlText.table("All renames", table)));
   }

@@ -7,8 +7,7 @@
  * charts, using primitives from {@code svg}. {@code Page} assembles the sections.
  *
  * <p>Each {@code Chart} selects its data from the run, writes a headline, draws the data, and
- * repeats the numbers in a table. There are three chart layouts: {@code Plot} for line plots, and
- * {@code Lanes} for grouped horizontal rows. A {@code Canvas} uses only CSS classes for styling,
- * and every {@code Element} escapes its content.
+ * repeats the numbers in a table. The {@code plot} subpackage lays out lines and lanes. A {@code
+ * Canvas} uses only CSS classes for styling, and every {@code Element} escapes its content.
  */
 package org.ackmark.results.show.report;

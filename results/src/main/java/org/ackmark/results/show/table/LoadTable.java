@@ -16,6 +16,7 @@ import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Replication;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.results.model.Status;
 import org.ackmark.results.model.ThreadKind;
 import org.ackmark.results.text.Columns;
@@ -107,10 +108,10 @@ public record LoadTable(List<Observation> trials) {
             .marked(it -> it.status().sign())
             .number("offered/s", it -> Quantities.number(rate(it)))
             .number("achieved/s", it -> Quantities.rate(it.cost().commitsPerSecond()))
-            .number("response", "p50", time(Metric.RESPONSE_P50_NS.label()))
-            .number("p99", time(Metric.RESPONSE_P99_NS.label()))
-            .number("p99.9", time(Metric.RESPONSE_P999_NS.label()))
-            .number("max", time(Metric.RESPONSE_MAX_NS.label()))
+            .number("response", "p50", time(Statistic.P50))
+            .number("p99", time(Statistic.P99))
+            .number("p99.9", time(Statistic.P999))
+            .number("max", time(Statistic.MAX))
             .number("service", "p99", it -> Quantities.time(it.latency().p99Ns()))
             .number("syncs/", "commit", it -> Quantities.ratio(it.cost().syncsPerCommit()))
             .leastNeeded(
@@ -138,8 +139,8 @@ public record LoadTable(List<Observation> trials) {
     return text;
   }
 
-  private static Function<Observation, String> time(String metric) {
-    return trial -> Quantities.time(trial.metrics().get(metric));
+  private static Function<Observation, String> time(Statistic statistic) {
+    return trial -> Quantities.time(trial.metrics().get(statistic.metric().label()));
   }
 
   private static String perSecond(Observation trial) {

@@ -12,6 +12,7 @@ import org.ackmark.results.model.Metric;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.results.model.Status;
 import org.ackmark.results.stats.PairedRatio;
 import org.ackmark.results.text.Columns;
@@ -26,10 +27,6 @@ public final class OpenLoadTable {
   private record Line(LoadRanking ranking, LoadRanking.Row row) {
     String name() {
       return ranking.names().of(row.point());
-    }
-
-    String time(Metric metric) {
-      return Quantities.time(row.summary().metrics().get(metric.label()));
     }
 
     String p99Range() {
@@ -173,11 +170,11 @@ public final class OpenLoadTable {
         .forEach(
             key -> columns.text(key, it -> names.settings(it.row.point()).getOrDefault(key, "-")));
     columns
-        .number("p50", it -> it.time(Metric.RESPONSE_P50_NS))
-        .number("p99", it -> it.time(Metric.RESPONSE_P99_NS))
+        .number("p50", it -> Quantities.time(it.row.ns(Statistic.P50)))
+        .number("p99", it -> Quantities.time(it.row.ns(Statistic.P99)))
         .number("p99 of", "the blocks", Line::p99Range)
         .number("ratio", "(95% CI)", Line::ratio)
-        .number("p99.9", it -> it.time(Metric.RESPONSE_P999_NS))
+        .number("p99.9", it -> Quantities.time(it.row.ns(Statistic.P999)))
         .number("max", Line::longest)
         .number(
             "syncs/", "commit", it -> Quantities.ratio(it.row.summary().cost().syncsPerCommit()))

@@ -95,7 +95,7 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes, RowLayou
   }
 
   /** Without any test, one column with the guarantee says more than three empty ones. */
-  public boolean showsLosses() {
+  private boolean showsLosses() {
     return any(row ->
         row.loses().broken() || row.loses().all().stream().anyMatch(loss -> loss.crashes() > 0));
   }
@@ -103,10 +103,7 @@ public record TradeoffColumns(List<Tradeoff> rows, Footnotes footnotes, RowLayou
   private Columns<Tradeoff> losses(Columns<Tradeoff> columns) {
     columns
         .text("process", "crash", row -> cell(row.loses().processCrash()))
-        .under(
-            rows.getFirst().point().benchmark().equals("store-put")
-                ? "puts lost in"
-                : "commits lost in")
+        .under(TableKey.isPut(rows.getFirst()) ? "puts lost in" : "commits lost in")
         .text("power", "loss", row -> cell(row.loses().powerLoss()));
     return any(row -> Replication.of(row.point()).isPresent())
         ? columns.text(

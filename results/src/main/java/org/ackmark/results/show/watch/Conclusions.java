@@ -291,7 +291,6 @@ public final class Conclusions {
     if (named < families.size()) {
       names.add(Quantities.number(families.size() - named) + " more");
     }
-    String last = names.removeLast();
-    return names.isEmpty() ? last : String.join(", ", names) + " and " + last;
+    return Phrases.listed("and", names);
   }
 }

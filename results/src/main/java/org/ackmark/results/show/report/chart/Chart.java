@@ -1,6 +1,7 @@
 package org.ackmark.results.show.report.chart;
 
 import java.util.List;
+import java.util.Optional;
 import org.ackmark.results.show.report.plot.Picture;
 import org.ackmark.results.show.report.view.RunView;
 import org.ackmark.results.text.Columns;
@@ -48,6 +49,12 @@ public abstract class Chart<P> {
 
   /** Returns the main finding of the panels in one sentence. */
   public abstract String message(List<P> panels);
+
+  /** Returns the message for a run; empty if the run has no data for this chart. */
+  public Optional<String> finding(RunView run) {
+    List<P> panels = shown(panels(run));
+    return panels.isEmpty() ? Optional.empty() : Optional.of(message(panels));
+  }
 
   /** Returns an additional note, such as which panels are not shown; empty if there is none. */
   public String remark(List<P> panels, List<P> all) {

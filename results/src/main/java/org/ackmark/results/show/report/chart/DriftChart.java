@@ -49,7 +49,7 @@ final class DriftChart extends Chart<DriftChart.Data> {
       return probe.block() >= blocks ? "at the end" : "before block " + (probe.block() + 1);
     }
 
-    Stream<Spot> spots(String name, Function<ProbePoint, Double> ns) {
+    Stream<Spot> spots(String name, Function<ProbePoint, Number> ns) {
       return probes.stream()
           .map(probe -> {
             String tooltip = name + " " + place(probe) + ": " + Quantities.time(ns.apply(probe));
@@ -101,11 +101,6 @@ final class DriftChart extends Chart<DriftChart.Data> {
     return Math.max(1, p50Ns == null ? 1e9 / point.opsPerSecond() : p50Ns.doubleValue());
   }
 
-  private static Double p99Ns(ProbePoint point) {
-    Long p99Ns = point.latency().p99Ns();
-    return p99Ns == null ? null : Double.valueOf(p99Ns.doubleValue());
-  }
-
   @Override
   public String message(List<Data> panels) {
     Data data = panels.getFirst();
@@ -139,7 +134,7 @@ final class DriftChart extends Chart<DriftChart.Data> {
     return Columns.of(data.probes)
         .text("probe", data::place)
         .number("p50", probe -> Quantities.time(p50Ns(probe)))
-        .number("p99", probe -> Quantities.time(p99Ns(probe)))
+        .number("p99", probe -> Quantities.time(probe.latency().p99Ns()))
         .text("block after it", data::fate);
   }
 
@@ -151,7 +146,8 @@ final class DriftChart extends Chart<DriftChart.Data> {
     LinePlot plot =
         new LinePlot("", "", blocks, Axis.latency("probe"), HEIGHT)
             .line("p50", new SeriesStyle(0), "", data.spots("p50", DriftChart::p50Ns))
-            .line("p99", new SeriesStyle(1), "dashed", data.spots("p99", DriftChart::p99Ns));
+            .line(
+                "p99", new SeriesStyle(1), "dashed", data.spots("p99", it -> it.latency().p99Ns()));
     data.disturbed.forEach(block -> plot.shade("disturbed", block, block + 1.0));
     return Picture.of(1, Stream.of(plot));
   }

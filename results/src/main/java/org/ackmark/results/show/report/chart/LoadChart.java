@@ -3,6 +3,7 @@ package org.ackmark.results.show.report.chart;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ackmark.results.judge.answer.LoadCurve;
 import org.ackmark.results.judge.tradeoff.LoadNames;
 import org.ackmark.results.judge.tradeoff.LoadRanking.Row;
@@ -13,6 +14,7 @@ import org.ackmark.results.model.Phrases;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Slo;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.results.model.Status;
 import org.ackmark.results.show.report.plot.Axis;
 import org.ackmark.results.show.report.plot.LinePlot;
@@ -30,39 +32,25 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
 
   private static final double HEIGHT = 206;
 
-  /** A percentile, the name of its metric, and the dash style of its line. */
-  private record Line(String name, String metric, String dash) {
-    Double ns(PointResult step) {
-      return step.summary().metrics().get(metric);
-    }
-  }
+  /** A percentile, and the dash style of its line. */
+  private record Line(Statistic statistic, String dash) {}
 
-  private static final Line P99 = new Line("p99", Metric.RESPONSE_P99_NS.label(), "");
   private static final List<Line> LINES =
       List.of(
-          new Line("p99.9", Metric.RESPONSE_P999_NS.label(), "dotted"),
-          P99,
-          new Line("p50", Metric.RESPONSE_P50_NS.label(), "dashed"));
+          new Line(Statistic.P999, "dotted"),
+          new Line(Statistic.P99, ""),
+          new Line(Statistic.P50, "dashed"));
 
-  /** The points of one variant, by rising rate. */
-  record Sweep(String title, String log, List<PointResult> steps, Slo slo) {
-    String name() {
-      return steps.getFirst().name();
-    }
-
+  /** The curve of one variant, with the name that it has in the other charts. */
+  record Sweep(String title, String name, LoadCurve curve, Slo slo) {
     Guarantee guarantee() {
-      return steps.getFirst().guarantee();
-    }
-
-    LoadCurve curve() {
-      return new LoadCurve(log, steps.stream().map(LoadChart::row).toList());
+      return curve.point().guarantee();
     }
 
     String fate() {
-      boolean puts = steps.getFirst().point().usesStore();
-      String unit = puts ? "puts/s into the store" : "commits/s";
+      String unit = curve.point().usesStore() ? "puts/s into the store" : "commits/s";
       Optional<String> held =
-          curve()
+          curve
               .highest()
               .map(step ->
                   "sustains %s %s%s%s"
@@ -76,11 +64,11 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
                               ? " on a disturbed machine"
                               : ""));
       String lower =
-          curve()
+          curve
               .lowerMiss()
               .map(it -> " after a miss at " + Quantities.rate(it.rate()) + "/s")
               .orElse("");
-      Optional<String> missed = curve().firstMiss(slo);
+      Optional<String> missed = curve.firstMiss(slo);
       return held.isEmpty() && missed.isEmpty()
           ? "failed at the lowest offered rate"
           : Phrases.joined(", and ", held.orElse("") + lower, missed.orElse(""));
@@ -96,10 +84,6 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
             + " Hollow markers show rates that were not sustained.");
   }
 
-  private static Row row(PointResult step) {
-    return new Row(step.summary(), step.all());
-  }
-
   @Override
   public List<Sweep> panels(RunView run) {
     List<PointResult> offered =
@@ -113,11 +97,13 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
     var groups = Groups.by(offered, LoadChart::key);
     return groups.values().stream()
         .map(steps -> {
-          String log = names.of(steps.getFirst().point());
-          return new Sweep(
-              title(log, steps.getFirst(), groups.size() > 1), log, steps, names.slo());
+          PointResult first = steps.getFirst();
+          String log = names.of(first.point());
+          List<Row> rows = steps.stream().map(it -> new Row(it.summary(), it.all())).toList();
+          String title = title(log, first.point(), groups.size() > 1);
+          return new Sweep(title, first.name(), new LoadCurve(log, rows), names.slo());
         })
-        .filter(sweep -> sweep.steps.stream().anyMatch(step -> P99.ns(step) != null))
+        .filter(sweep -> sweep.curve.steps().stream().anyMatch(step -> step.p99Ns() != null))
         .sorted(
             Comparator.comparing(Sweep::guarantee, Comparator.reverseOrder())
                 .thenComparing(Sweep::title))
@@ -130,9 +116,9 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
     return List.of(measured.name(), Words.load(p), p.recordBytes(), p.withoutRate().params());
   }
 
-  private static String title(String log, PointResult measured, boolean amongOthers) {
-    String arrival = measured.point().arrival().orElse("");
-    String records = "records of " + Quantities.size(measured.point().recordBytes());
+  private static String title(String log, Point point, boolean amongOthers) {
+    String arrival = point.arrival().orElse("");
+    String records = "records of " + Quantities.size(point.recordBytes());
     return amongOthers ? log + " · " + Phrases.joined(", ", arrival, records) : log;
   }
 
@@ -143,26 +129,26 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
             .filter(sweep -> sweep.guarantee() == sweeps.getFirst().guarantee())
             .max(Comparator.comparingLong(s -> s.curve().highest().map(Row::rate).orElse(0L)))
             .orElseThrow();
-    return best.log + " " + best.fate();
+    return best.curve.name() + " " + best.fate();
   }
 
   @Override
-  public Columns<PointResult> numbers(Sweep sweep) {
-    Columns<PointResult> columns =
-        Columns.of(sweep.steps)
+  public Columns<Row> numbers(Sweep sweep) {
+    Columns<Row> columns =
+        Columns.of(sweep.curve.steps())
             .text("variant", _ -> sweep.title)
             .text("guarantee", _ -> sweep.guarantee().label())
-            .number("offered/s", step -> Quantities.rate(step.offeredPerSecond()))
+            .number("offered/s", step -> Quantities.rate(step.point().offeredPerSecond()))
             .number(
                 "achieved/s",
                 step ->
                     Quantities.rate(
                         step.summary().metrics().get(Metric.ACHIEVED_PER_SECOND.label())));
-    LINES.reversed().forEach(line -> columns.number(line.name, s -> Quantities.time(line.ns(s))));
+    for (Line line : LINES.reversed()) {
+      columns.number(line.statistic.label(), step -> Quantities.time(step.ns(line.statistic)));
+    }
     return columns
-        .number(
-            "longest",
-            s -> Quantities.time(s.summary().metrics().get(Metric.RESPONSE_MAX_NS.label())))
+        .number("longest", step -> Quantities.time(step.ns(Statistic.MAX)))
         .text("status", step -> Words.status(step.summary().worst()));
   }
 
@@ -177,21 +163,19 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
     String subtitle = "survives " + sweep.guarantee().label();
     LinePlot plot = new LinePlot(sweep.title, subtitle, rates, Axis.latency("response"), HEIGHT);
     for (Line line : LINES) {
-      plot.line(line.name, style, line.dash, sweep.steps.stream().map(step -> spot(line, step)));
+      Stream<Spot> spots = sweep.curve.steps().stream().map(it -> spot(sweep, it, line.statistic));
+      plot.line(line.statistic.label(), style, line.dash, spots);
     }
     return plot;
   }
 
-  private static Spot spot(Line line, PointResult step) {
-    boolean held = row(step).sustained();
+  private static Spot spot(Sweep sweep, Row step, Statistic statistic) {
+    double rate = step.point().offeredPerSecond();
+    Double ns = step.ns(statistic);
+    String fate = step.sustained() ? "" : ", " + Words.status(step.summary().worst());
     String tooltip =
-        "%s at %s/s: %s %s%s"
-            .formatted(
-                step.name(),
-                Quantities.rate(step.offeredPerSecond()),
-                line.name,
-                Quantities.time(line.ns(step)),
-                held ? "" : ", " + Words.status(step.summary().worst()));
-    return new Spot(step.offeredPerSecond(), line.ns(step), !held, tooltip);
+        "%s at %s/s: %s %s"
+            .formatted(sweep.name, Quantities.rate(rate), statistic.label(), Quantities.time(ns));
+    return new Spot(rate, ns, !step.sustained(), tooltip + fate);
   }
 }

@@ -18,11 +18,11 @@ record Area(Canvas canvas, Frame frame, Scale across, Scale up) {
   private static final int USUAL_TICKS = 8;
 
   double x(double value) {
-    return frame.x(across, value);
+    return frame.left() + frame.width() * across.place(value);
   }
 
   double y(double value) {
-    return frame.y(up, value);
+    return frame.bottom() - frame.height() * up.place(value);
   }
 
   /** Returns the height of the labels and the name of a horizontal axis. */

@@ -13,16 +13,6 @@ public record Frame(double left, double top, double width, double height) {
     return top + height;
   }
 
-  /** Returns the x coordinate of a value. */
-  public double x(Scale scale, double value) {
-    return left + width * scale.place(value);
-  }
-
-  /** Returns the y coordinate of a value; larger values are higher. */
-  public double y(Scale scale, double value) {
-    return bottom() - height * scale.place(value);
-  }
-
   /** Returns this frame with insets on the left and right. */
   public Frame within(double atLeft, double atRight) {
     return new Frame(left + atLeft, top, width - atLeft - atRight, height);

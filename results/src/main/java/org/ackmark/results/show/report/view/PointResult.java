@@ -12,7 +12,6 @@ import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.Replication;
-import org.ackmark.results.model.Status;
 import org.ackmark.results.store.latency.Timing;
 
 /**
@@ -85,10 +84,6 @@ public record PointResult(
   /** Returns whether its results are unreliable: none of its blocks was valid, or one failed. */
   public boolean unreliable() {
     return !summary.trusted();
-  }
-
-  public long count(Status status) {
-    return all.stream().filter(o -> o.status() == status).count();
   }
 
   public Optional<Distribution> distribution(Timing timing) {

@@ -114,7 +114,8 @@ class HeadlineTest {
     Optional<Double> missedBelow =
         run.points().stream()
             .filter(point -> point.offered() && point.name().equals(claim.group(1)))
-            .filter(point -> point.offeredPerSecond() <= held && point.count(Status.MISSED) > 0)
+            .filter(point -> point.offeredPerSecond() <= held)
+            .filter(point -> point.all().stream().anyMatch(it -> it.status() == Status.MISSED))
             .map(PointResult::offeredPerSecond)
             .min(Double::compare);
     assertEquals(missedBelow.map(Quantities::rate), Optional.ofNullable(claim.group(3)), where);
