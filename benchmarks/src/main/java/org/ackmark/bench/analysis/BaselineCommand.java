@@ -121,7 +121,7 @@ final class BaselineCommand extends CommandGroup {
 
     private Baselines accept(StoredRun stored, Baselines store) {
       List<Point> failed =
-          new BaselineGate(store, name, "").toAccept(stored, margin.choice().margins(stored));
+          new BaselineGate(store, name, "", null).toAccept(stored, margin.choice().margins(stored));
       // A removed benchmark is only among those that failed.
       List<Point> known =
           Stream.concat(stored.observations().stream().map(Observation::point), failed.stream())

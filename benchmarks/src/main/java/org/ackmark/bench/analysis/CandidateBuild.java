@@ -67,15 +67,15 @@ final class CandidateBuild {
     if (lost.isPresent()) {
       return speed.with(new Verdict.Failed(lost.get()));
     }
+    List<CrashResult> known = CrashResult.read(files);
     Optional<Verdict> kept =
         new GuaranteeCheck(
                 observations,
                 supplied.stream().flatMap(result -> ownRows(result, logs).stream()).toList(),
-                CrashResult.read(files).stream().flatMap(result -> result.rows().stream()).toList(),
+                known.stream().flatMap(result -> result.rows().stream()).toList(),
                 Stream.concat(
                         supplied.stream().flatMap(result -> ownFailures(result, logs)),
-                        CrashResult.read(files).stream()
-                            .flatMap(result -> result.failures().stream()))
+                        known.stream().flatMap(result -> result.failures().stream()))
                     .toList())
             .verdict();
     // Nobody should be invited to accept a log that breaks even its lower guarantee.

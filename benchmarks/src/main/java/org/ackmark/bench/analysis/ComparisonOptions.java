@@ -1,6 +1,5 @@
 package org.ackmark.bench.analysis;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.bench.command.ExitCode;
@@ -76,7 +75,7 @@ public final class ComparisonOptions {
    * @throws ResultsException if the file of {@code --out} can't be written
    */
   public void write(List<Comparison> comparisons, Path run, Terminal terminal) {
-    byte[] text = JsonText.pretty(comparisons).getBytes(StandardCharsets.UTF_8);
+    String text = JsonText.pretty(comparisons);
     if (out != null) {
       DurableFile.replace(out, text);
     } else if (run != null) {

@@ -154,12 +154,10 @@ final class ExportCommand extends AckmarkCommand {
 
   private void noteEnd(Run run, boolean torn) {
     if (run.status() == RunStatus.INTERRUPTED) {
-      terminal.err().println("Note: " + run.id() + " was interrupted; it is not complete.");
+      terminal.note(run.id() + " was interrupted; it is not complete.");
     }
     if (torn) {
-      terminal
-          .err()
-          .println("Note: " + run.id() + ": the last observation is incomplete and was left out.");
+      terminal.note(run.id() + ": the last observation is incomplete and was left out.");
     }
   }
 

@@ -32,7 +32,7 @@ final class LatestRun {
         } else if (run.resolve(RunDirectory.OBSERVATIONS).toFile().length() > 0
             || StoredRun.ofCrashesOnly(run)) {
           byStart.put(RunDirectory.open(run).run().startedAt(), run);
-        } else if (Files.exists(run.resolve(RunDirectory.RUN))) {
+        } else if (RunDirectory.isRun(run)) {
           empty.put(RunDirectory.open(run).run().startedAt(), run);
         }
       } catch (ResultsException e) {

@@ -34,6 +34,8 @@ import org.ackmark.results.model.Reason;
 import org.ackmark.results.show.crash.SystemsTable;
 import org.ackmark.results.text.Document;
 import org.ackmark.wal.spi.LogProvider;
+import org.apache.commons.io.output.CloseShieldOutputStream;
+import org.apache.commons.io.output.ProxyOutputStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Option;
@@ -165,46 +167,23 @@ public final class Ackmark extends CommandGroup
 
   /**
    * Keeps the first exception of a stream, which a {@link java.io.PrintStream} would hide. As
-   * thread-safe as the underlying stream.
+   * thread-safe as the underlying stream, which it never closes.
    */
-  private static final class WatchedOutput extends OutputStream {
+  private static final class WatchedOutput extends ProxyOutputStream {
     private static final String READER_LEFT = "Broken pipe";
 
-    private final OutputStream below;
     private volatile IOException failure; // the first
 
     WatchedOutput(OutputStream below) {
-      this.below = below;
+      super(CloseShieldOutputStream.wrap(below));
     }
 
     @Override
-    public void write(int octet) throws IOException {
-      write(new byte[] {(byte) octet}, 0, 1);
-    }
-
-    @Override
-    public void write(byte[] bytes, int offset, int length) throws IOException {
-      try {
-        below.write(bytes, offset, length);
-      } catch (IOException e) {
-        throw noted(e);
-      }
-    }
-
-    @Override
-    public void flush() throws IOException {
-      try {
-        below.flush();
-      } catch (IOException e) {
-        throw noted(e);
-      }
-    }
-
-    private IOException noted(IOException e) {
+    protected void handleIOException(IOException e) throws IOException {
       if (failure == null) {
         failure = e;
       }
-      return e;
+      throw e;
     }
 
     /** Returns why output was lost; null if all was written, or if the reader closed the pipe. */

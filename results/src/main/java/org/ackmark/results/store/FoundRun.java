@@ -14,7 +14,6 @@ import java.nio.file.Path;
 public record FoundRun(String name, String within, Path folder) {
   /** Returns whether the directory holds a run, even an incomplete one. */
   static boolean isRun(Path folder) {
-    return Files.exists(folder.resolve(RunDirectory.RUN))
-        || Files.exists(folder.resolve(RunDirectory.OBSERVATIONS));
+    return RunDirectory.isRun(folder) || Files.exists(folder.resolve(RunDirectory.OBSERVATIONS));
   }
 }

@@ -137,6 +137,11 @@ public final class RunDirectory {
     }
   }
 
+  /** Returns whether a path is a directory with a {@code run.json}. */
+  public static boolean isRun(Path path) {
+    return Files.exists(path.resolve(RUN));
+  }
+
   /** Opens the directory of a run; rejects a schema version that cannot be read. */
   public static RunDirectory open(Path path) {
     if (!Files.isDirectory(path)) {
@@ -149,7 +154,7 @@ public final class RunDirectory {
     if (!Files.isReadable(path)) {
       throw new ResultsException(path, "permission denied");
     }
-    if (!Files.exists(path.resolve(RUN))) {
+    if (!isRun(path)) {
       throw new ResultsException(
           path, "no run: " + RUN + " is missing; specify the results directory of a run");
     }

@@ -129,13 +129,12 @@ public record StoredRun(
    * @throws ResultsException if there is no run at all, or one cannot be read
    */
   public static List<StoredRun> oneOrAllUnder(Path directory) {
-    if (!Files.isDirectory(directory) || Files.exists(directory.resolve(RunDirectory.RUN))) {
+    if (!Files.isDirectory(directory) || RunDirectory.isRun(directory)) {
       return List.of(inPlace(directory));
     }
     List<Path> runs =
         RunDirectory.entries(
-            directory,
-            entry -> Files.exists(entry.resolve(RunDirectory.RUN)) && !ofCrashesOnly(entry));
+            directory, entry -> RunDirectory.isRun(entry) && !ofCrashesOnly(entry));
     if (runs.isEmpty()) {
       List<StoredRun> jmh = JmhFolder.entries(directory).stream().map(StoredRun::inPlace).toList();
       if (jmh.isEmpty()) {

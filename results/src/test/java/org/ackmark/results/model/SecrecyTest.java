@@ -13,7 +13,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.compare.Margin;
 import org.ackmark.results.judge.compare.Margins;
-import org.ackmark.results.judge.compare.PairedComparison;
 import org.ackmark.results.judge.compare.Runs;
 import org.ackmark.results.show.export.ExportFile;
 import org.ackmark.results.show.export.ExportedRun;
@@ -78,7 +77,7 @@ class SecrecyTest {
     }
     StoredRun stored = StoredRun.read(path);
     Margins margins = Margins.all(Margin.DEFAULT);
-    directory.write("compare.json", List.of(PairedComparison.of(stored, Runs.CANDIDATE, margins)));
+    directory.write("compare.json", List.of(Runs.compared(stored, Runs.CANDIDATE, margins)));
     Report.write(List.of(path), path.resolve(Report.FILE));
     export(stored, path);
     return path;

@@ -69,7 +69,7 @@ final class AcceptedFile {
    */
   static void add(Path run, List<Point> benchmarks, List<StoredRun> series) {
     Set<String> names = benchmarks.stream().map(PointName::of).collect(Collectors.toSet());
-    if (Files.exists(run.resolve(RunDirectory.RUN))) {
+    if (RunDirectory.isRun(run)) {
       DurableFile.replace(run.resolve(ALL_CPUS), "");
     }
     add(run, names);

@@ -107,6 +107,10 @@ public record Baseline(
         accepted.stream()
             .filter(it -> !identity(runs.get(it.run())).equals(identity(run)))
             .toList();
+    return withAccepted(others);
+  }
+
+  Baseline withAccepted(List<Acceptance> others) {
     return new Baseline(name, fingerprint, profileHash, runs, others);
   }
 

@@ -1,6 +1,5 @@
 package org.ackmark.results.judge.baseline;
 
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.ackmark.results.judge.compare.Comparison;
 import org.ackmark.results.judge.compare.Effect;
 import org.ackmark.results.judge.compare.Margin;
 import org.ackmark.results.judge.compare.Margins;
-import org.ackmark.results.judge.compare.Outcome;
 import org.ackmark.results.judge.gate.GateResult;
 import org.ackmark.results.model.Groups;
 import org.ackmark.results.model.Phrases;
@@ -35,19 +33,6 @@ public record BaselineGate(Baselines baselines, String name, String options, Str
 
   private static final int MAX_NAMED = 3;
 
-  public BaselineGate(Baselines baselines, String name, String options) {
-    this(baselines, name, options, null);
-  }
-
-  public BaselineGate(Path root, String name) {
-    this(Baselines.in(root), name, "");
-  }
-
-  /** Returns the verdict. The time only decides whether a note calls the baseline old. */
-  public GateResult judge(StoredRun run, Margins margins, Instant now) {
-    return result(continuedBy(run, margins), now);
-  }
-
   /** Returns the series that ends with a run, stored or not, and those of the job's other CPUs. */
   public CpuPool continuedBy(StoredRun run, Margins margins) {
     return continued(baselines.of(run, name), run, margins);
@@ -65,7 +50,10 @@ public record BaselineGate(Baselines baselines, String name, String options, Str
     return CpuPool.of(before.plus(run), earlier, margins, acceptance());
   }
 
-  /** Returns the verdict on a pool of {@link #continuedBy}, with the notes on the directory. */
+  /**
+   * Returns the verdict on a pool of {@link #continuedBy}, with the notes on the directory. The
+   * time only decides whether a note calls the baseline old.
+   */
   public GateResult result(CpuPool pool, Instant now) {
     GateResult result = result(pool.own(), now);
     for (Comparison open : pool.openElsewhere()) {
@@ -94,9 +82,7 @@ public record BaselineGate(Baselines baselines, String name, String options, Str
   }
 
   private static Stream<Point> failed(List<Effect> effects) {
-    return effects.stream()
-        .filter(it -> it.outcome().compareTo(Outcome.INCONCLUSIVE) < 0)
-        .map(Effect::point);
+    return effects.stream().filter(it -> it.outcome().fails()).map(Effect::point);
   }
 
   private GateResult result(JudgedSeries series, Instant now) {
@@ -109,7 +95,7 @@ public record BaselineGate(Baselines baselines, String name, String options, Str
     Optional.ofNullable(series.before().caveat(now)).ifPresent(notes::add);
     GateResult result = series.result();
     if (result.problem() == null) {
-      if (baselines instanceof RunFolder && result.outcome().compareTo(Outcome.INCONCLUSIVE) < 0) {
+      if (baselines instanceof RunFolder && result.outcome().fails()) {
         notes.add("before you accept this run, its files must be in " + baselines.root());
       }
       for (String note : notes) {

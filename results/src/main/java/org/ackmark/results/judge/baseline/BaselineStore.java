@@ -20,8 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ackmark.results.judge.compare.Margin;
-import org.ackmark.results.judge.compare.Margins;
 import org.ackmark.results.model.Point;
 import org.ackmark.results.model.ResultsException;
 import org.ackmark.results.model.RunStatus;
@@ -85,12 +83,6 @@ public final class BaselineStore implements Baselines {
   public Path promote(StoredRun run, String name) {
     requireValid(run, run.run().status() == RunStatus.INTERRUPTED || run.failedAsAWhole() != null);
     return copyOf(run, name).orElseGet(() -> copy(run, name));
-  }
-
-  /** Accepts a run for the benchmarks that fail by the default margin. */
-  public Path accept(StoredRun run, String name) {
-    return accept(
-        run, name, new BaselineGate(this, name, "").toAccept(run, Margins.all(Margin.DEFAULT)));
   }
 
   /** Copies the run unless it is there already. It must be complete. */
@@ -162,10 +154,10 @@ public final class BaselineStore implements Baselines {
     return setups().stream()
         .filter(SETUP.asMatchPredicate())
         .map(root::resolve)
-        .filter(setup -> !Files.exists(setup.resolve(RunDirectory.RUN)))
+        .filter(setup -> !RunDirectory.isRun(setup))
         .flatMap(setup -> folders(setup).stream())
         .flatMap(name -> folders(name).stream())
-        .anyMatch(run -> Files.exists(run.resolve(RunDirectory.RUN)));
+        .anyMatch(run -> RunDirectory.isRun(run));
   }
 
   private List<Baseline> named(String name) {
@@ -235,8 +227,7 @@ public final class BaselineStore implements Baselines {
   private List<StoredRun> stored(String setup, String name) {
     List<StoredRun> runs =
         folders(root.resolve(setup).resolve(name)).parallelStream()
-            .filter(
-                it -> Files.exists(it.resolve(RunDirectory.RUN)) && !StoredRun.ofCrashesOnly(it))
+            .filter(it -> RunDirectory.isRun(it) && !StoredRun.ofCrashesOnly(it))
             .map(it -> alreadyRead.computeIfAbsent(it, this::used))
             .collect(Collectors.toCollection(ArrayList::new));
     Set<Object> seen = new HashSet<>();

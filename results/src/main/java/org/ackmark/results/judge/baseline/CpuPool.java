@@ -63,8 +63,7 @@ public record CpuPool(JudgedSeries own, List<JudgedSeries> others) {
       }
     }
     accepted.sort(Comparator.comparingInt(Acceptance::run));
-    return new Baseline(
-        series.name(), series.fingerprint(), series.profileHash(), series.runs(), accepted);
+    return series.withAccepted(accepted);
   }
 
   private static List<Acceptance> shared(Baseline series) {

@@ -119,7 +119,7 @@ public final class JudgedSeries {
       notes.add(
           "the reference is only one run: measure its commit again to see whether it was lucky");
     }
-    if (forks.outcome().compareTo(Outcome.INCONCLUSIVE) < 0 && run.failure().isEmpty()) {
+    if (forks.outcome().fails() && run.failure().isEmpty()) {
       notes.add(Comparison.TO_ACCEPT + ": " + acceptance.of(run));
     }
     return forks.withNotes(notes);

@@ -86,9 +86,10 @@ public final class RunFolder implements Baselines {
   /** Returns whether a directory has runs or files of JMH directly in it. */
   public static boolean holdsRuns(Path root) {
     return Files.isDirectory(root)
-        && !isRun(root)
+        && !RunDirectory.isRun(root)
         && (StoredRun.isJmh(root)
-            || subdirectories(root).stream().anyMatch(it -> isRun(it) || StoredRun.isJmh(it)));
+            || subdirectories(root).stream()
+                .anyMatch(it -> RunDirectory.isRun(it) || StoredRun.isJmh(it)));
   }
 
   /** Returns its only run if it has one of JMH without a date, which is a base and no series. */
@@ -184,7 +185,7 @@ public final class RunFolder implements Baselines {
 
   private static Entry entry(Path path, boolean jmh, Function<Path, StoredRun> reader) {
     try {
-      if (!jmh && !isRun(path)) {
+      if (!jmh && !RunDirectory.isRun(path)) {
         return new Entry(path, null, "has no " + RunDirectory.RUN, null);
       }
       if (!jmh && RunDirectory.open(path).run().status() == RunStatus.INTERRUPTED) {
@@ -205,7 +206,7 @@ public final class RunFolder implements Baselines {
       throw new ResultsException(
           root, Files.exists(root) ? "not a directory" : "no such directory");
     }
-    if (isRun(root)) {
+    if (RunDirectory.isRun(root)) {
       throw new ResultsException(
           root, "is a single run; specify a directory that contains several runs");
     }
@@ -225,9 +226,5 @@ public final class RunFolder implements Baselines {
                 && !entry.getFileName().toString().startsWith(".")
                 && !StoredRun.ofCrashesOnly(entry)
                 && !WatchResult.isIn(entry));
-  }
-
-  private static boolean isRun(Path directory) {
-    return Files.exists(directory.resolve(RunDirectory.RUN));
   }
 }

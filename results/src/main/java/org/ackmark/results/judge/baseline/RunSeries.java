@@ -21,9 +21,7 @@ public final class RunSeries {
     for (StoredRun run : runs) {
       bySetup.put(setup(run), of(run).orElse(Baseline.empty(BaselineGate.MAIN)).plus(run));
     }
-    bySetup.replaceAll((_, it) ->
-        new Baseline(
-            it.name(), it.fingerprint(), it.profileHash(), it.runs(), AcceptedFile.of(it.runs())));
+    bySetup.replaceAll((_, it) -> it.withAccepted(AcceptedFile.of(it.runs())));
   }
 
   /** Returns the series that a run belongs to or continues; empty if it starts a new one. */

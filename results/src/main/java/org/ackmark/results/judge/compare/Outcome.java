@@ -23,6 +23,11 @@ public enum Outcome {
     return verdict == null ? INCONCLUSIVE : valueOf(verdict.name());
   }
 
+  /** Returns whether it is worse than inconclusive. */
+  public boolean fails() {
+    return compareTo(INCONCLUSIVE) < 0;
+  }
+
   /** Returns the worst outcome; inconclusive if there are no comparisons. */
   public static Outcome worst(List<Comparison> comparisons) {
     return comparisons.stream()

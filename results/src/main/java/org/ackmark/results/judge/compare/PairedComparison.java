@@ -30,11 +30,6 @@ public final class PairedComparison {
     this.sequential = question.isSequential();
   }
 
-  /** Compares one arm with the base; see {@link #of(StoredRun, List, Margins)}. */
-  public static Comparison of(StoredRun stored, Arm candidate, Margins margins) {
-    return of(stored, List.of(candidate), margins).getFirst();
-  }
-
   /**
    * Compares several arms with their base. The metrics of all arms form one family, because the
    * worst of them decides the verdict.

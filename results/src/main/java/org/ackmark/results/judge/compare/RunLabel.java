@@ -1,6 +1,6 @@
 package org.ackmark.results.judge.compare;
 
-import java.nio.file.Files;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ public record RunLabel(String name, String day, String commit) {
     List<RunLabel> labels = new ArrayList<>();
     for (StoredRun run : runs) {
       String name =
-          idsDiffer && Files.exists(run.path().resolve(RunDirectory.RUN))
+          idsDiffer && RunDirectory.isRun(run.path())
               ? run.run().id()
               : run.source().toAbsolutePath().normalize().getFileName().toString();
       int count = seen.merge(name, 1, Integer::sum);
@@ -44,7 +44,12 @@ public record RunLabel(String name, String day, String commit) {
 
   /** Returns the date on which a run started, in UTC. */
   public static String day(Run run) {
-    return LocalDate.ofInstant(run.startedAt(), ZoneOffset.UTC).toString();
+    return day(run.startedAt());
+  }
+
+  /** Returns the date of a time, in UTC. */
+  public static String day(Instant time) {
+    return LocalDate.ofInstant(time, ZoneOffset.UTC).toString();
   }
 
   /** Returns the date with the commit, or else with the name, which a job may give to every run. */

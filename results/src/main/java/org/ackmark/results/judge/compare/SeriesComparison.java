@@ -92,8 +92,7 @@ public final class SeriesComparison {
             .toList();
     SuiteNotes.moved(benchmarks.values()).ifPresent(notes::add);
     notes.add(SuiteNotes.guarded(judged));
-    long failed =
-        judged.stream().filter(e -> e.outcome().compareTo(Outcome.INCONCLUSIVE) < 0).count();
+    long failed = judged.stream().filter(e -> e.outcome().fails()).count();
     if (failed > 0 && candidate.failure().isEmpty()) {
       String what =
           failed == 1 ? "what failed" : "all that failed (add --benchmark NAME to choose)";
@@ -262,7 +261,7 @@ public final class SeriesComparison {
                 kept.contains(it.point())
                     || (sameProfile && Acceptance.firstRun(accepted, it.point()) <= index))
             .toList();
-    return new StoredRun(run.path(), run.run(), run.environment(), shared, run.torn());
+    return run.with(shared);
   }
 
   private Metric primary(Point point) {

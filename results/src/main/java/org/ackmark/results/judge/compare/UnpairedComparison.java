@@ -1,6 +1,5 @@
 package org.ackmark.results.judge.compare;
 
-import java.time.ZoneOffset;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -70,9 +69,6 @@ public final class UnpairedComparison {
 
   /** Returns the number of distinct UTC days on which the runs started. */
   public static long days(List<StoredRun> runs) {
-    return runs.stream()
-        .map(run -> run.run().startedAt().atZone(ZoneOffset.UTC).toLocalDate())
-        .distinct()
-        .count();
+    return runs.stream().map(run -> RunLabel.day(run.run())).distinct().count();
   }
 }

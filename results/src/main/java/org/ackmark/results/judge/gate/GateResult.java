@@ -71,9 +71,7 @@ public record GateResult(
 
   public GateResult withNote(String note) {
     List<Comparison> noted =
-        comparisons.stream()
-            .map(it -> it.withNotes(Stream.concat(Stream.of(note), it.notes().stream()).toList()))
-            .toList();
+        comparisons.stream().map(it -> it.withFirstNotes(List.of(note))).toList();
     return new GateResult(profileName, environment, noted, problem, failed, guarantee);
   }
 

@@ -3,8 +3,6 @@ package org.ackmark.results.judge.history;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -62,8 +60,7 @@ public record PairedNights(List<Night> nights) {
 
     RunLabel label() {
       String commit = comparison.candidate().commits().stream().findFirst().orElse(null);
-      return new RunLabel(
-          at.toString(), LocalDate.ofInstant(at, ZoneOffset.UTC).toString(), commit);
+      return new RunLabel(at.toString(), RunLabel.day(at), commit);
     }
 
     /** Returns whether a benchmark was significantly slower, by however little. */
@@ -113,8 +110,7 @@ public record PairedNights(List<Night> nights) {
   /** Returns the last comparison, with the regressions that it can't rule out. */
   public Comparison judgedLast() {
     Comparison judged = withOpenRegressions();
-    Stream<String> gain = Stream.of("faster, and no benchmark is slower").filter(_ -> isGain());
-    return judged.withNotes(Stream.concat(gain, judged.notes().stream()).toList());
+    return isGain() ? judged.withFirstNotes(List.of("faster, and no benchmark is slower")) : judged;
   }
 
   /**

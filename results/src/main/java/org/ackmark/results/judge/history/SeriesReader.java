@@ -176,7 +176,7 @@ final class SeriesReader {
           new Session(
               labels.get(i).name(),
               run.startedAt(),
-              run.measuredGit() == null ? null : run.measuredGit().commit(),
+              labels.get(i).commit(),
               value.getAsDouble(),
               used.size(),
               doubtful,

@@ -2,9 +2,8 @@ package org.ackmark.results.judge.history;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
+import org.ackmark.results.judge.compare.RunLabel;
 import org.ackmark.results.stats.Standing;
 
 /**
@@ -46,6 +45,6 @@ public record Session(
   }
 
   public String day() {
-    return LocalDate.ofInstant(startedAt, ZoneOffset.UTC).toString();
+    return RunLabel.day(startedAt);
   }
 }

@@ -58,7 +58,7 @@ class CpuPoolTest {
   @Test
   void shouldNotAskForASecondAcceptance() {
     assertEquals("111", nights("ABC", 0.5));
-    store.accept(last, "main");
+    Night.acceptFailed(store, last);
     assertEquals(List.of(), History.read(store.root(), null, _ -> MARGINS).regressions());
     assertEquals("0".repeat(10), nights("CABABABABC", 0.5));
     assertEquals("1", nights("B", 0.2), "the accepted speed is guarded");
@@ -67,7 +67,7 @@ class CpuPoolTest {
   @Test
   void shouldNotLetAnEarlierAcceptanceCloseASecondRegression() {
     assertEquals("11", nights("BA", 0.5));
-    store.accept(last, "main");
+    Night.acceptFailed(store, last);
     assertEquals("11", nights("AB", 0.2));
   }
 
@@ -80,7 +80,7 @@ class CpuPoolTest {
   @Test
   void shouldNotSpreadAnAcceptanceOfVersion130() throws IOException {
     assertEquals("11", nights("AB", 0.5));
-    Files.delete(store.accept(last, "main").resolve("accepted-for-all-cpus"));
+    Files.delete(Night.acceptFailed(store, last).resolve("accepted-for-all-cpus"));
     assertEquals("1", nights("A", 0.5));
   }
 

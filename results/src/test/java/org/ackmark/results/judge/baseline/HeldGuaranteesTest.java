@@ -59,13 +59,13 @@ class HeldGuaranteesTest {
     assertEquals(
         Optional.of("log0: its guarantee was lowered from 'power loss' to 'process crash'"),
         judged(weaker).lowered());
-    store.accept(weaker, "main");
+    Night.acceptFailed(store, weaker);
     assertFalse(isLowered(weaker));
 
     store.promote(own(LONGER), "main");
     StoredRun again = own(LONGER);
     assertTrue(isLowered(again));
-    store.accept(again, "main");
+    Night.acceptFailed(store, again);
     assertFalse(isLowered(own(LONGER)));
   }
 

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import org.ackmark.results.judge.compare.Margin;
+import org.ackmark.results.judge.compare.Margins;
 import org.ackmark.results.judge.compare.Runs;
 import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.Observation;
@@ -105,5 +107,11 @@ final class Night {
         null,
         null,
         null);
+  }
+
+  /** Accepts a run for the benchmarks that fail by the default margin, and returns its copy. */
+  static Path acceptFailed(BaselineStore store, StoredRun run) {
+    BaselineGate gate = new BaselineGate(store, "main", "", null);
+    return store.accept(run, "main", gate.toAccept(run, Margins.all(Margin.DEFAULT)));
   }
 }

@@ -61,7 +61,7 @@ class NightsTest {
 
   @BeforeEach
   void open() {
-    gate = new BaselineGate(folder.resolve("baselines"), "main");
+    gate = new BaselineGate(Baselines.in(folder.resolve("baselines")), "main", "", null);
     store = new BaselineStore(folder.resolve("baselines"));
   }
 
@@ -88,7 +88,7 @@ class NightsTest {
       assertSaid("kernel.release from 6.1 to 6.2");
       assertSaid("/baselines --accept");
     }
-    store.accept(last, "main");
+    Night.acceptFailed(store, last);
     assertEquals(Outcome.REGRESSED, job(0.25), "the accepted level guards at once");
     assertSaid("the reference is only the run of 20");
     for (int i = 0; i < 9; i++) {
@@ -100,7 +100,7 @@ class NightsTest {
   void shouldNotCallABenchmarkGuardedWhoseNoiseIsUnknown() {
     for (int i = 0; i < 3; i++) {
       job(1);
-      store.accept(last, "main");
+      Night.acceptFailed(store, last);
     }
     assertEquals(Outcome.INCONCLUSIVE, job(1), said);
     assertSaid("its noise is not known yet");
@@ -188,7 +188,7 @@ class NightsTest {
       store.promote(last, "main");
     }
     assertTrue(gate.caveat(last).orElseThrow().endsWith("--accept"));
-    store.accept(last, "main");
+    Night.acceptFailed(store, last);
     assertFalse(fails(job(0.7)), said);
   }
 
@@ -393,7 +393,7 @@ class NightsTest {
   void shouldNotLeaveAnAcceptanceToASweeperOfUnusedFiles() throws IOException {
     steady();
     job(0.7);
-    Path mark = store.accept(last, "main").resolve("accepted");
+    Path mark = Night.acceptFailed(store, last).resolve("accepted");
     FileTime longAgo = FileTime.fromMillis(0);
     Files.setAttribute(mark, "lastAccessTime", longAgo);
     open();
@@ -519,8 +519,8 @@ class NightsTest {
       job(speed, speed);
     }
     assertEquals(Outcome.REGRESSED, job(0.4, 0.8), said);
-    Path copy = store.accept(last, "main");
-    store.accept(last, "main");
+    Path copy = Night.acceptFailed(store, last);
+    Night.acceptFailed(store, last);
     assertEquals(Outcome.INCONCLUSIVE, job(0.4, 0.8), said);
     assertEquals(Outcome.REGRESSED, job(0.4, 0.8), said);
 
@@ -537,7 +537,7 @@ class NightsTest {
     }
     night.day--;
     assertEquals(Outcome.REGRESSED, job(0.5), said);
-    store.accept(last, "main");
+    Night.acceptFailed(store, last);
     assertEquals(Outcome.SAME, job(0.5), said);
   }
 
@@ -587,7 +587,7 @@ class NightsTest {
   void shouldPassTheRunThatWasJustAccepted() {
     steady();
     assertEquals(Outcome.REGRESSED, job(0.5), said);
-    store.accept(last, "main");
+    Night.acceptFailed(store, last);
     assertEquals(Outcome.SAME, judged(last), said);
     assertSaid("was accepted");
   }
@@ -614,7 +614,7 @@ class NightsTest {
         page.contains(">1 open regression in 1 benchmark<") && page.contains("from 6.1 to 6.2"));
     assertTrue(page.contains("&lt;b&gt;&amp;") && !page.contains("<b>"));
 
-    store.accept(last, "main");
+    Night.acceptFailed(store, last);
     assertEquals(List.of(), Histories.read(folder.resolve("baselines"), null).regressions());
   }
 
@@ -645,7 +645,7 @@ class NightsTest {
   }
 
   private Outcome judged(StoredRun run) {
-    result = gate.judge(run, Margins.all(margin), night.now());
+    result = gate.result(gate.continuedBy(run, Margins.all(margin)), night.now());
     said = result.problem();
     for (Comparison comparison : result.comparisons()) {
       said = result.sentence() + " " + comparison.notes() + " " + comparison.judged();

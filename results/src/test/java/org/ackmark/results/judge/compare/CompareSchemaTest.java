@@ -37,8 +37,8 @@ class CompareSchemaTest {
     StoredRun few =
         Runs.paired(1, 2, 0.05, new Change(Runs.BASE, 1), new Change(Runs.CANDIDATE, 0.8));
     return Stream.of(
-        PairedComparison.of(paired, Runs.CANDIDATE, FIVE),
-        PairedComparison.of(few, Runs.CANDIDATE, FIVE),
+        Runs.compared(paired, Runs.CANDIDATE, FIVE),
+        Runs.compared(few, Runs.CANDIDATE, FIVE),
         UnpairedComparison.of(List.of(paired), List.of(few), FIVE));
   }
 

@@ -207,7 +207,7 @@ class MissingBenchmarkTest {
   }
 
   private static Comparison compared(StoredRun run) {
-    return PairedComparison.of(run, CANDIDATE, TEN);
+    return Runs.compared(run, CANDIDATE, TEN);
   }
 
   private static List<StoredRun> baseline() {

@@ -175,7 +175,7 @@ class PairedComparisonTest {
     StoredRun run = Runs.paired(3, 12, 0.15, base(), candidate(0.93));
     assertEquals(
         ChangeKind.SAME,
-        PairedComparison.of(run, Runs.CANDIDATE, Margins.all(new Margin(40, "test"))).verdict());
+        Runs.compared(run, Runs.CANDIDATE, Margins.all(new Margin(40, "test"))).verdict());
   }
 
   /** The whole interval is worse by more than the margin, yet one of four metrics may well be. */
@@ -244,7 +244,7 @@ class PairedComparisonTest {
   void shouldNameAnArmThatIsNotThere() {
     StoredRun run = Runs.paired(12, 12, 0.02, base(), candidate(1));
     IllegalArgumentException e =
-        assertThrows(IllegalArgumentException.class, () -> PairedComparison.of(run, CONTROL, FIVE));
+        assertThrows(IllegalArgumentException.class, () -> Runs.compared(run, CONTROL, FIVE));
     assertTrue(e.getMessage().contains("base-again"), e::getMessage);
   }
 
@@ -266,6 +266,6 @@ class PairedComparisonTest {
   }
 
   private static Comparison compared(StoredRun run) {
-    return PairedComparison.of(run, CANDIDATE, FIVE);
+    return Runs.compared(run, CANDIDATE, FIVE);
   }
 }

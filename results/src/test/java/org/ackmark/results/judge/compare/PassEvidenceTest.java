@@ -41,7 +41,7 @@ class PassEvidenceTest {
   }
 
   private static Outcome of(StoredRun run, Arm arm) {
-    return PairedComparison.of(run, arm, MARGINS).outcome();
+    return Runs.compared(run, arm, MARGINS).outcome();
   }
 
   private static Outcome of(List<StoredRun> base, StoredRun... candidate) {

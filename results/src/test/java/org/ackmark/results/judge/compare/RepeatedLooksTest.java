@@ -193,7 +193,7 @@ class RepeatedLooksTest {
             run.environment(),
             run.observations().stream().filter(measured).toList(),
             false);
-    return PairedComparison.of(
+    return Runs.compared(
         part, Runs.CANDIDATE, Margins.all(new Margin(question.marginPercent(), "test")));
   }
 }

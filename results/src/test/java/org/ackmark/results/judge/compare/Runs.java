@@ -90,4 +90,9 @@ public final class Runs {
             .ended(RunStatus.COMPLETE, null, startedAt.plusSeconds(600));
     return new StoredRun(Path.of(id), run, Samples.environment(), observations, false);
   }
+
+  /** Compares one arm of a run with its base. */
+  public static Comparison compared(StoredRun run, Arm candidate, Margins margins) {
+    return PairedComparison.of(run, List.of(candidate), margins).getFirst();
+  }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import org.ackmark.results.judge.compare.Comparison;
 import org.ackmark.results.judge.compare.Margin;
 import org.ackmark.results.judge.compare.Margins;
-import org.ackmark.results.judge.compare.PairedComparison;
 import org.ackmark.results.judge.compare.Runs;
 import org.ackmark.results.judge.compare.Runs.Change;
 import org.ackmark.results.store.StoredRun;
@@ -50,7 +49,7 @@ class ComparisonTableTest {
             0.1,
             new Change(Runs.BASE, 1),
             new Change(Runs.CANDIDATE, factor));
-    Comparison comparison = PairedComparison.of(run, Runs.CANDIDATE, TEN);
+    Comparison comparison = Runs.compared(run, Runs.CANDIDATE, TEN);
     return ComparisonTable.document(comparison, false).render(new TableStyle(false, true, width));
   }
 }
