@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ackmark.bench.command.ExitCode;
+import org.ackmark.bench.command.HelpLayout;
 import org.ackmark.bench.command.UsualArguments;
 import org.ackmark.results.text.Wrapping;
 import picocli.CommandLine;
@@ -46,7 +47,7 @@ final class BriefHelp implements IExecutionStrategy {
     for (ArgSpec argument : UsualArguments.of(command)) {
       List<String> entry =
           Wrapping.beside(
-              ("  %-" + NAME_COLUMNS + "s ").formatted(UsualArguments.name(argument)),
+              ("  %-" + NAME_COLUMNS + "s ").formatted(HelpLayout.name(argument)),
               UsualArguments.gist(argument),
               width);
       if (lines.size() + entry.size() + end.size() > LINES) {

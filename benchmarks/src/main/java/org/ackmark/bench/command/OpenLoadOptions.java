@@ -117,11 +117,7 @@ public final class OpenLoadOptions extends ParameterOptions {
   }
 
   private static <T> List<T> read(Parameter<T> parameter, Change change) {
-    YamlNode value = change.value();
-    return parameter.read(
-        new Fields(
-            new YamlNode.Mapping(
-                value.place(), Map.of(parameter.key(), new YamlNode.Entry(value.place(), value)))));
+    return parameter.read(new Fields(YamlNode.Mapping.of(parameter.key(), change.value())));
   }
 
   /**

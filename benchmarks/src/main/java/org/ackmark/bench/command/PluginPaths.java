@@ -12,6 +12,7 @@ import java.util.jar.JarFile;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.process.DirectoryTrees;
 import org.ackmark.bench.process.Plugin;
 import org.ackmark.bench.process.PluginLoader;
 
@@ -177,8 +178,8 @@ final class PluginPaths {
   }
 
   private static List<Path> entries(Path folder) {
-    try (Stream<Path> all = Files.list(folder)) {
-      return all.sorted().toList();
+    try {
+      return DirectoryTrees.entries(folder);
     } catch (IOException e) {
       throw unreadable("the directory " + folder + " can't be read", e);
     }

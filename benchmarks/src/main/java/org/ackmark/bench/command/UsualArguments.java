@@ -48,11 +48,8 @@ public final class UsualArguments {
   private static boolean needsAnother(OptionSpec option, List<ArgSpec> shown) {
     Matcher with = WITH_OPTION.matcher(gist(option));
     return with.lookingAt()
-        && shown.stream().noneMatch(it -> name(it).split(" ", 2)[0].equals(with.group(1)));
-  }
-
-  public static String name(ArgSpec argument) {
-    return argument instanceof OptionSpec option ? HelpLayout.name(option) : argument.paramLabel();
+        && shown.stream()
+            .noneMatch(it -> HelpLayout.name(it).split(" ", 2)[0].equals(with.group(1)));
   }
 
   /** Returns the first clause of the description. */

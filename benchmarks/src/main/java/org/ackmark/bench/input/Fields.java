@@ -97,8 +97,7 @@ public record Fields(Mapping mapping) {
 
   /** Returns the mapping that an item of a list abbreviates when it is a single value. */
   public static Mapping entry(String list, String key, YamlNode item) {
-    Scalar scalar = scalar(list, item);
-    return new Mapping(item.place(), Map.of(key, new Entry(item.place(), scalar)));
+    return Mapping.of(key, scalar(list, item));
   }
 
   private static <T> List<T> values(String key, YamlNode node, Rule<T> rule) {

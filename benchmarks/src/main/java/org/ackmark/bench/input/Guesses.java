@@ -1,11 +1,11 @@
 package org.ackmark.bench.input;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.function.Uncheck;
 
 /** Translates the words of other tools into Ackmark's, for hints. */
 public final class Guesses {
@@ -28,14 +28,11 @@ public final class Guesses {
   }
 
   private static List<String[]> lines() {
-    try (InputStream in = Guesses.class.getResourceAsStream("guesses.txt")) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-          .map(line -> line.split(": ", 2))
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    URL file = Guesses.class.getResource("guesses.txt");
+    return Uncheck.get(() -> IOUtils.toString(file, StandardCharsets.UTF_8))
+        .lines()
+        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+        .map(line -> line.split(": ", 2))
+        .toList();
   }
 }

@@ -51,6 +51,11 @@ public sealed interface YamlNode {
       entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
     }
 
+    /** Returns a mapping of one key, at the place of its value. */
+    public static Mapping of(String key, YamlNode value) {
+      return new Mapping(value.place(), Map.of(key, new Entry(value.place(), value)));
+    }
+
     @Override
     public String kind() {
       return "a mapping of keys";

@@ -105,9 +105,13 @@ public record Requirement(
         .collect(Collectors.joining(" and "));
   }
 
-  /** Returns the limits on the response time; none if only a rate is required. */
+  /** Returns the limits on the response time; {@link Slo#NONE} if only a rate is required. */
+  public Slo bounds() {
+    return slo.orElse(Slo.NONE);
+  }
+
   public Stream<Slo.Term> terms() {
-    return slo.stream().flatMap(bounds -> bounds.terms().stream());
+    return bounds().terms().stream();
   }
 
   /** Returns whether a log with these options is guaranteed to lose no more than is tolerated. */

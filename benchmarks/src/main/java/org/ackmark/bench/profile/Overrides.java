@@ -26,8 +26,7 @@ final class Overrides {
   private static final Mapping NONE = new Mapping(SourceLocation.of("-p"), Map.of());
 
   /** As many as in an open load, so that filling the store takes no longer than measuring it. */
-  private static final Mapping FEW_KEYS =
-      Fields.entry(WORKLOADS, "keys", new Scalar(NONE.place(), "1000"));
+  private static final Mapping FEW_KEYS = Mapping.of("keys", new Scalar(NONE.place(), "1000"));
 
   private Overrides() {}
 
@@ -76,7 +75,7 @@ final class Overrides {
 
   private static Mapping layer(Change change) {
     requireKnown(change.value().place(), change.key());
-    return nested(change.value().place(), change.key(), change.value());
+    return nested(change.key(), change.value());
   }
 
   private static void requireKnown(SourceLocation place, String key) {
@@ -91,11 +90,11 @@ final class Overrides {
     }
   }
 
-  private static Mapping nested(SourceLocation place, String key, YamlNode value) {
+  private static Mapping nested(String key, YamlNode value) {
     int dot = key.indexOf('.');
     return dot < 0
-        ? new Mapping(place, Map.of(key, new Entry(place, value)))
-        : nested(place, key.substring(0, dot), nested(place, key.substring(dot + 1), value));
+        ? Mapping.of(key, value)
+        : Mapping.of(key.substring(0, dot), nested(key.substring(dot + 1), value));
   }
 
   private static YamlNode eachOver(YamlNode workloads, Mapping overrides, boolean keepsLone) {

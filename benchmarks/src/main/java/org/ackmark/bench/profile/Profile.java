@@ -12,7 +12,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.ackmark.bench.input.Label;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.replicas.spec.Replication;
@@ -271,9 +270,7 @@ public record Profile(
 
   /** A variant that the profile lacks can be named too. */
   private List<String> allLabels() {
-    return Stream.concat(labels().stream(), Stream.of(Variant.values()).map(Label::of))
-        .distinct()
-        .toList();
+    return Stream.concat(labels().stream(), Variant.labels().stream()).distinct().toList();
   }
 
   static String figures(boolean claimed) {

@@ -167,7 +167,11 @@ public final class ProfileReader {
     String description = fields.one("description", Rule.text(), "");
     boolean showsResults = fields.one("figures", FIGURES, true);
     int blocks = fields.one("blocks", Rule.count(1, 1_000), 1);
-    OptionalLong seed = seed(fields);
+    OptionalLong seed =
+        fields.one(
+            "seed",
+            Rule.wholeNumber(0, Rule.MAX_WHOLE).map(OptionalLong::of),
+            OptionalLong.empty());
     Fields observation = fields.section("observation", OBSERVATION_KEYS);
     Limits limits = limits(observation);
     VariantReader reader = new VariantReader(tree, overrides);
@@ -201,12 +205,6 @@ public final class ProfileReader {
         .map(Fields::new)
         .flatMap(workload -> workload.many("variants", Rule.text(), List.of(variant)).stream())
         .anyMatch(variant::equalsIgnoreCase);
-  }
-
-  private static OptionalLong seed(Fields fields) {
-    return fields.node("seed").isPresent()
-        ? OptionalLong.of(fields.required("seed", Rule.wholeNumber(0, Rule.MAX_WHOLE)))
-        : OptionalLong.empty();
   }
 
   private static Limits limits(Fields observation) {

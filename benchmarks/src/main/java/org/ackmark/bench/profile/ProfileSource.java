@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.Guesses;
-import org.ackmark.bench.input.Label;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.SourceLocation;
 import org.ackmark.bench.input.UsageException;
@@ -53,9 +52,8 @@ record ProfileSource(String name, Path file) {
   }
 
   private static String hint(String name) {
-    List<String> variants = Stream.of(Variant.values()).map(Label::of).toList();
     return Stream.concat(Stream.of(name), Guesses.meanings(name).stream())
-        .filter(variants::contains)
+        .filter(Variant.labels()::contains)
         .findFirst()
         .map(variant -> "did you mean '--variant " + variant + "'?")
         .orElseGet(() -> NearestName.hint(name, EMBEDDED));

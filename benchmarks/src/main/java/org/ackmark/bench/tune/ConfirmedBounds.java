@@ -23,9 +23,6 @@ final class ConfirmedBounds {
    * Returns the objective with higher limits, and with lower percentiles, as far as each is met.
    */
   static List<Slo> of(VerifiedSetting setting) {
-    if (setting.slo().isEmpty()) {
-      return List.of();
-    }
     Slo higher = new Slo(setting.terms().map(term -> raised(term, setting)).toList());
     Optional<Slo> lower =
         List.of(Slo.Statistic.values()).reversed().stream()
@@ -33,7 +30,7 @@ final class ConfirmedBounds {
             .filter(slo -> meets(setting, slo))
             .findFirst();
     return Stream.concat(Stream.of(higher).filter(slo -> meets(setting, slo)), lower.stream())
-        .filter(slo -> !slo.equals(setting.slo().get()))
+        .filter(slo -> !slo.equals(setting.slo()))
         .toList();
   }
 
@@ -64,7 +61,7 @@ final class ConfirmedBounds {
     VerifiedSetting judged =
         new VerifiedSetting(
             setting.finalist(),
-            Optional.of(slo),
+            slo,
             setting.loads().stream().map(load -> load.under(slo)).toList(),
             List.of(),
             setting.searched(),

@@ -20,9 +20,10 @@ record CurveRecords(TrialTable table, Candidate chosen) {
   /** Returns the curves through the choice, then those of other settings, then the variants. */
   List<KnobCurve> all() {
     List<Candidate> ranking = table.ranking().stream().filter(this::hasTimes).toList();
+    List<Candidate> chosenFirst = Stream.concat(Stream.of(chosen), ranking.stream()).toList();
     List<KnobCurve> curves = new ArrayList<>();
     Set<List<Candidate>> seen = new HashSet<>();
-    for (Candidate each : Stream.concat(Stream.of(chosen), ranking.stream()).toList()) {
+    for (Candidate each : chosenFirst) {
       table
           .curves(each)
           .forEach((knob, curve) -> {
@@ -33,7 +34,7 @@ record CurveRecords(TrialTable table, Candidate chosen) {
             }
           });
     }
-    List<KnobCurve.Point> variants = variants(ranking);
+    List<KnobCurve.Point> variants = variants(chosenFirst);
     if (variants.size() > 1) {
       curves.add(new KnobCurve("variant", "the best of each", rate(ranking), variants));
     }
@@ -59,10 +60,10 @@ record CurveRecords(TrialTable table, Candidate chosen) {
     return new KnobCurve(knob.key(), tried.getLast().titleWithout(knob), rate(tried), points);
   }
 
-  private List<KnobCurve.Point> variants(List<Candidate> ranking) {
+  private List<KnobCurve.Point> variants(List<Candidate> chosenFirst) {
     List<KnobCurve.Point> points = new ArrayList<>();
     Set<String> seen = new HashSet<>();
-    for (Candidate each : Stream.concat(Stream.of(chosen), ranking.stream()).toList()) {
+    for (Candidate each : chosenFirst) {
       String name = each.shortTitle();
       if (hasTimes(each) && seen.add(name)) {
         points.add(point(each, name, null));

@@ -1,8 +1,9 @@
 package org.ackmark.bench.tune;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Enforces a timeout by interrupting the thread that runs the tuner's load tests. The interrupt has
@@ -29,8 +30,9 @@ final class Deadline {
       return Optional.empty();
     }
     Deadline deadline = new Deadline();
-    Thread timer =
-        Thread.ofPlatform().daemon().name("ackmark-budget").start(() -> deadline.await(timeoutNs));
+    // Runs on the thread of the timer, so that a busy common pool can't delay it.
+    CompletableFuture.delayedExecutor(timeoutNs, TimeUnit.NANOSECONDS, Runnable::run)
+        .execute(deadline::expire);
     try {
       return Optional.of(work.run());
     } catch (IOException | InterruptedException | RuntimeException e) {
@@ -40,16 +42,6 @@ final class Deadline {
       throw e;
     } finally {
       deadline.end();
-      timer.interrupt();
-    }
-  }
-
-  private void await(long timeoutNs) {
-    try {
-      Thread.sleep(Duration.ofNanos(timeoutNs));
-      expire();
-    } catch (InterruptedException e) {
-      // the work has ended in time
     }
   }
 

@@ -66,12 +66,11 @@ record LoadTestResult(
         false);
   }
 
-  static LoadTestResult of(RateTrial trial, Optional<Slo> slo, LatencyHistogram histogram) {
+  static LoadTestResult of(RateTrial trial, Slo slo, LatencyHistogram histogram) {
     Observation observation = trial.observation();
     double behind = observation.metrics().getOrDefault("recordsBehind", 0.0);
     long fastestNs = (long) Metric.FASTEST_RESPONSE_NS.of(observation).orElse(0);
-    Slo bounds = slo.orElse(Slo.NONE);
-    RateFate fate = trial.fate(bounds);
+    RateFate fate = trial.fate(slo);
     boolean held =
         fate.fellBehind()
             ? isAllowedStall(1e9 * behind / trial.ratePerSecond(), trial.response(), fastestNs, slo)
@@ -84,8 +83,8 @@ record LoadTestResult(
         trial.disturbed(),
         Interference.of(observation).orElse(null),
         histogram,
-        LargestRecord.unsent(trial, bounds),
-        trial.missedBySharing(bounds),
+        LargestRecord.unsent(trial, slo),
+        trial.missedBySharing(slo),
         held && trial.laggingFollower().isPresent());
   }
 
@@ -95,11 +94,10 @@ record LoadTestResult(
    *
    * @param fastestNs the part of every response that is no waiting, such as a round trip
    */
-  static boolean isAllowedStall(
-      double backlogNs, Latency response, long fastestNs, Optional<Slo> slo) {
+  static boolean isAllowedStall(double backlogNs, Latency response, long fastestNs, Slo slo) {
     return response.p50Ns() != null
         && STALL_FACTOR * (response.p50Ns() - fastestNs) < backlogNs - fastestNs
-        && slo.filter(s -> s.terms().stream().anyMatch(t -> backlogNs < t.limitNs())).isPresent();
+        && slo.terms().stream().anyMatch(term -> backlogNs < term.limitNs());
   }
 
   /** Returns a load that was stopped at the end of the budget. */
@@ -122,7 +120,7 @@ record LoadTestResult(
                 (double) ns(Slo.Statistic.MAX),
                 response,
                 histogram == null ? 0 : histogram.nsOfShare(0),
-                Optional.of(looser))
+                looser)
         ? withProblem(null)
         : this;
   }
@@ -130,6 +128,11 @@ record LoadTestResult(
   /** Returns whether this load alone misses a bound. A failed one misses all. */
   boolean misses(Slo.Term term) {
     return failed() || !term.allows(ns(term.statistic()));
+  }
+
+  /** Returns whether this load alone misses its rate or any bound. */
+  boolean misses(Slo slo) {
+    return !held() || slo.terms().stream().anyMatch(this::misses);
   }
 
   /** Returns whether a miss of this load may have another cause than the setting. */

@@ -43,7 +43,7 @@ final class LoadTrials implements SettingTrials {
             workload.onShardsOf(candidate.log()).at(ratePerSecond), capacityPerSecond, windowNs);
     LatencyHistogram histogram =
         stage == Stage.VERIFICATION ? responses(results, trial.observation().histogram()) : null;
-    return LoadTestResult.of(trial, budget.requirement().slo(), histogram);
+    return LoadTestResult.of(trial, budget.requirement().bounds(), histogram);
   }
 
   /** Reads the response times of a load of this or an earlier attempt; null if there are none. */

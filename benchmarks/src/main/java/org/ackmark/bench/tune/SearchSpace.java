@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.profile.KnobValues;
 import org.ackmark.results.model.Quantities;
-import org.ackmark.results.model.Slo;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
@@ -167,9 +166,8 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
   /** A delay saves few syncs unless two more commits arrive during it. */
   private LongStream delays(long syncNs, int shards) {
     long gapNs = shards * 1_000_000_000L / requirement.ratePerSecond().orElse(Long.MAX_VALUE);
-    return LongStream.concat(
-        LongStream.of(0),
-        grid(Math.max(syncNs / 2, 2 * gapNs), Math.min(MAX_DELAY_SYNCS * syncNs, limitNs())));
+    long maxNs = Math.min(MAX_DELAY_SYNCS * syncNs, requirement.bounds().lowestLimitNs());
+    return LongStream.concat(LongStream.of(0), grid(Math.max(syncNs / 2, 2 * gapNs), maxNs));
   }
 
   /** Zero-filling costs more than recycling and gains nothing, and a mapped file can't grow. */
@@ -191,11 +189,6 @@ record SearchSpace(Requirement requirement, Candidates.Facts facts, List<Candida
     return LongStream.iterate(100, scale -> scale <= maxNs, scale -> 10 * scale)
         .flatMap(scale -> Arrays.stream(DECADE).map(value -> value * scale))
         .filter(ns -> ns >= minNs && ns <= maxNs);
-  }
-
-  /** Returns the tightest bound on a response time; the largest value if there is none. */
-  private long limitNs() {
-    return requirement.terms().mapToLong(Slo.Term::limitNs).min().orElse(Long.MAX_VALUE);
   }
 
   /** Returns why a knob can't matter here; empty if it can. */

@@ -25,9 +25,7 @@ final class SharedStalls {
   /** A stall in most loads belongs to their setting, and one at a higher rate may be overload. */
   private static Stream<LoadTestResult> stalls(VerifiedSetting other, long ratePerSecond) {
     List<LoadTestResult> stalled =
-        other.loads().stream()
-            .filter(load -> other.slo().filter(slo -> slo.exceedsMax(load.response())).isPresent())
-            .toList();
+        other.loads().stream().filter(load -> other.slo().exceedsMax(load.response())).toList();
     boolean rare = 2 * stalled.size() <= other.loads().size();
     boolean busier = other.finalist().ratePerSecond() > ratePerSecond;
     return stalled.stream()

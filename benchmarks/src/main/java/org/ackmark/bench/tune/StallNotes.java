@@ -80,9 +80,7 @@ record StallNotes(VerifiedSetting setting) {
   }
 
   private List<LoadTestResult> misses(List<LoadTestResult> loads) {
-    return loads.stream()
-        .filter(load -> !load.held() || setting.terms().anyMatch(load::misses))
-        .toList();
+    return loads.stream().filter(load -> load.misses(setting.slo())).toList();
   }
 
   private static long count(List<LoadTestResult> loads, Interference cause) {

@@ -137,12 +137,11 @@ final class TrialTable {
    * Returns the first limited statistic of a setting; null if it is untried, or the p99 is limited.
    */
   Long limitedNs(Candidate candidate) {
-    List<Slo.Statistic> limited = space.requirement().terms().map(Slo.Term::statistic).toList();
-    return limited.isEmpty()
-            || limited.contains(Slo.Statistic.P99)
-            || PooledLatency.measured(of(candidate)).isEmpty()
+    Slo.Statistic limited = space.requirement().bounds().plotted();
+    List<LoadTestResult> measured = PooledLatency.measured(of(candidate));
+    return limited == Slo.Statistic.P99 || measured.isEmpty()
         ? null
-        : BlockStatistics.centerNs(PooledLatency.measured(of(candidate)), limited.getFirst());
+        : BlockStatistics.centerNs(measured, limited);
   }
 
   private double score(LoadTestResult trial) {

@@ -71,7 +71,7 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
   /** Sharing must explain most of the misses. It excuses no broken guarantee or failed log. */
   private static Optional<String> sharing(VerifiedSetting setting) {
     List<String> shared = setting.loads().stream().flatMap(it -> it.sharing().stream()).toList();
-    long missed = setting.loads().stream().filter(setting::misses).count();
+    long missed = setting.loads().stream().filter(load -> load.misses(setting.slo())).count();
     return 2L * shared.size() <= missed
             || setting.brokenPromise() != null
             || setting.loads().stream().anyMatch(LoadTestResult::failed)
@@ -267,8 +267,7 @@ record TuneRecords(SearchSpace space, TimeBudget budget, CrashTests losses) {
   private List<Time> boundedTimes(VerifiedSetting setting) {
     List<LoadTestResult> blocks = PooledLatency.measured(setting.blocks());
     List<Slo.Statistic> bounded =
-        requirement().slo().stream()
-            .flatMap(slo -> slo.statistics().stream())
+        requirement().bounds().statistics().stream()
             .filter(each -> blocks.stream().allMatch(block -> each.of(block.response()) != null))
             .toList();
     return blocks.isEmpty() || bounded.equals(List.of(Slo.Statistic.P99))

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.load.RateExperiment;
 import org.ackmark.bench.load.RateObserver;
@@ -55,10 +56,7 @@ final class TuneSession extends RateExperiment {
 
   private final TunePlan plan;
 
-  private TuneResult result; // null until it is found
-
   TuneSession(TunePlan plan) {
-
     super(plan.loads());
     this.plan = plan;
   }
@@ -98,12 +96,12 @@ final class TuneSession extends RateExperiment {
               new LoadTrials(observer, plan.workload(), budget, recording.results()),
               budget,
               () -> uptimeNs() - losses.thirdPartyNs());
+      Supplier<TuneRecords> records =
+          () -> new TuneRecords(candidates.space(), budget, losses.known());
       Optional<SyncFloor> floor =
           trials.inTime(() -> floorAgainst(candidates, recording)).orElse(Optional.empty());
       if (floor.isPresent()) {
-        TuneRecords records = new TuneRecords(candidates.space(), budget, losses.known());
-        result = records.of(floor.get(), candidates);
-        return stored(recording);
+        return stored(records.get().of(floor.get(), candidates), recording);
       }
       CrashClass crash = plan.requirement().crash().crashClass();
       Tuner.LossJudge judge =
@@ -116,8 +114,7 @@ final class TuneSession extends RateExperiment {
       TuningResult tuning =
           alternatives.tune(it -> {
             if (plan.hasAlternatives()) {
-              TuneRecords soFar = new TuneRecords(candidates.space(), budget, losses.known());
-              progress.note(soFar.verdict(it, syncs).clause());
+              progress.note(records.get().verdict(it, syncs).clause());
             }
           });
       recording.throwIfStopped(); // Ctrl-C may have come together with the end of the budget
@@ -138,10 +135,10 @@ final class TuneSession extends RateExperiment {
               .map(block -> observations().get(block.number()))
               .toList();
       recording.throwIfStopped();
-      TuneRecords records = new TuneRecords(candidates.space(), budget, losses.known());
       Optional<String> lost = HostUse.lostIn(observations());
-      result =
-          (lost.isPresent() ? records.withoutHosts(tuning, lost.get()) : records.of(tuning, syncs))
+      TuneResult result =
+          lost.map(which -> records.get().withoutHosts(tuning, which))
+              .orElseGet(() -> records.get().of(tuning, syncs))
               .withSizes(SizeLatencies.in(verified).stream().findFirst().orElse(null))
               .plusNotes(zones)
               .plusNotes(background)
@@ -150,9 +147,9 @@ final class TuneSession extends RateExperiment {
       if (plan.hasAlternatives() && lost.isEmpty()) {
         result =
             result.withAlternatives(
-                records.verdicts(alternatives.results(), candidates.ruledOut(), syncs));
+                records.get().verdicts(alternatives.results(), candidates.ruledOut(), syncs));
       }
-      return stored(recording);
+      return stored(result, recording);
     } finally {
       recording.console().overwrite("");
     }
@@ -186,13 +183,12 @@ final class TuneSession extends RateExperiment {
     return TimeUnit.MILLISECONDS.toNanos(ManagementFactory.getRuntimeMXBean().getUptime());
   }
 
-  private ExperimentEnd stored(Recording recording) {
-    if (plan.store()) {
-      result = result.withStoreKeys(StoreKeys.ofLoad(plan.recordBytes()).count());
-    }
+  private ExperimentEnd stored(TuneResult found, Recording recording) {
+    TuneResult result =
+        plan.store() ? found.withStoreKeys(StoreKeys.ofLoad(plan.recordBytes()).count()) : found;
     result.write(recording.results());
     TunedFile.write(recording.results().path(), result);
-    return ExperimentEnd.COMPLETE.with(List.of(objective()));
+    return ExperimentEnd.COMPLETE.with(List.of(objective(result)));
   }
 
   /**
@@ -248,7 +244,7 @@ final class TuneSession extends RateExperiment {
         IN_PLACE.contains(recording.environment().targets().getFirst().fileSystem()));
   }
 
-  private Objective objective() {
+  private static Objective objective(TuneResult result) {
     boolean met = result.outcome() == Outcome.MET;
     return new Objective(
         result.best().setting(),

@@ -71,8 +71,7 @@ final class Tuner {
 
   private boolean isPromising(Candidate candidate) {
     List<LoadTestResult> loads = table.of(candidate);
-    return loads.isEmpty()
-        || loads.stream().anyMatch(it -> it.held() && requirement.terms().noneMatch(it::misses));
+    return loads.isEmpty() || loads.stream().anyMatch(it -> !it.misses(requirement.bounds()));
   }
 
   void dropRunnerUp() {
@@ -196,26 +195,24 @@ final class Tuner {
       }
     }
     if (!intact.isEmpty()) {
-      verified.addAll(
-          new Verification(
-                  trials, requirement.slo(), affordable(intact, reservedNs), table::of, keptNs)
-              .run());
+      verified.addAll(verification(affordable(intact, reservedNs), keptNs).run());
     }
     return verified;
   }
 
   private VerifiedSetting unverified(Finalist finalist, String brokenPromise) {
     return new VerifiedSetting(
-        finalist, requirement.slo(), List.of(), List.of(), List.of(), brokenPromise);
+        finalist, requirement.bounds(), List.of(), List.of(), List.of(), List.of(), brokenPromise);
   }
 
   /** Verifies one more rate, and leaves half of the time for further ones. */
   private VerifiedSetting verifiedAlone(Finalist finalist, long reservedNs)
       throws IOException, InterruptedException {
-    return new Verification(
-            trials, requirement.slo(), List.of(finalist), table::of, halfOfRest(reservedNs))
-        .run()
-        .getFirst();
+    return verification(List.of(finalist), halfOfRest(reservedNs)).run().getFirst();
+  }
+
+  private Verification verification(List<Finalist> settings, long keptNs) {
+    return new Verification(trials, requirement.bounds(), settings, table::of, keptNs);
   }
 
   private long halfOfRest(long reservedNs) {

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -34,7 +33,7 @@ final class Verification {
   private static final int MAX_PAIRED_BLOCKS = 7;
 
   private final TimedTrials trials;
-  private final Optional<Slo> slo;
+  private final Slo slo;
   private final List<Finalist> finalists;
   private final Function<Candidate, List<LoadTestResult>> searched;
   private final long reservedNs;
@@ -43,7 +42,7 @@ final class Verification {
   /** Creates a verification that leaves {@code reservedNs} of the budget for later work. */
   Verification(
       TimedTrials trials,
-      Optional<Slo> slo,
+      Slo slo,
       List<Finalist> finalists,
       Function<Candidate, List<LoadTestResult>> searched,
       long reservedNs) {

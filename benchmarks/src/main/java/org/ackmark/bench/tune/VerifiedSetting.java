@@ -15,7 +15,7 @@ import org.ackmark.results.stats.RatioFamily;
  * The final load tests of one log configuration during tuning. Determines from these tests whether
  * the configuration meets the user's objective. Immutable.
  *
- * @param slo the latency limits; empty if the only objective is to sustain the rate
+ * @param slo the latency limits; none if the only objective is to sustain the rate
  * @param blocks the load tests that ran under normal conditions
  * @param leftOut the load tests that ran under unusual disk or CPU conditions. They can't prove
  *     that the configuration misses the objective, but a stall in one of them can make the result
@@ -29,24 +29,13 @@ import org.ackmark.results.stats.RatioFamily;
 @RecordBuilder
 record VerifiedSetting(
     Finalist finalist,
-    Optional<Slo> slo,
+    Slo slo,
     List<LoadTestResult> blocks,
     List<LoadTestResult> leftOut,
     List<LoadTestResult> searched,
     List<LoadTestResult> sharedStalls,
     String brokenPromise)
     implements VerifiedSettingBuilder.With {
-
-  /** Creates one without trials of the search. */
-  VerifiedSetting(
-      Finalist finalist,
-      Optional<Slo> slo,
-      List<LoadTestResult> blocks,
-      List<LoadTestResult> leftOut,
-      List<LoadTestResult> sharedStalls,
-      String brokenPromise) {
-    this(finalist, slo, blocks, leftOut, List.of(), sharedStalls, brokenPromise);
-  }
 
   /** Returns all of its loads, disturbed or not. */
   List<LoadTestResult> loads() {
@@ -58,7 +47,7 @@ record VerifiedSetting(
   }
 
   Stream<Slo.Term> terms() {
-    return slo.stream().flatMap(bounds -> bounds.terms().stream());
+    return slo.terms().stream();
   }
 
   Candidate candidate() {
@@ -162,16 +151,11 @@ record VerifiedSetting(
     return !loads.isEmpty()
         && loads.size() < TimeBudget.MIN_BLOCKS
         && !(promising && loads.stream().anyMatch(LoadTestResult::isExcused))
-        && loads.stream().allMatch(this::misses);
+        && loads.stream().allMatch(load -> load.misses(slo));
   }
 
   boolean missedNothing() {
-    return loads().stream().noneMatch(this::misses);
-  }
-
-  /** Returns whether one load missed the rate or a limit. */
-  boolean misses(LoadTestResult load) {
-    return !load.held() || terms().anyMatch(load::misses);
+    return loads().stream().noneMatch(load -> load.misses(slo));
   }
 
   /** Names a follower that fell behind in most loads. */

@@ -65,7 +65,7 @@ record ZoneLoads(Requirement requirement, SettingTrials trials) {
     }
     boolean beyond = requirement.terms().anyMatch(load::misses);
     Set<Slo.Statistic> quoted = EnumSet.of(Slo.Statistic.P50, Slo.Statistic.P99);
-    requirement.slo().ifPresent(slo -> quoted.addAll(slo.statistics()));
+    quoted.addAll(requirement.bounds().statistics());
     return "%s in one short load test%s"
         .formatted(
             quoted.stream()

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import org.ackmark.bench.objective.SloParser;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Objective.Outcome;
@@ -25,8 +24,9 @@ class HighestRateTest {
         new LoadTestResult(0, rate, new Latency(ns, ns, ns, ns, null), null, false);
     return new VerifiedSetting(
         new Finalist(Candidate.of(WalOptions.of(Variant.GROUP)), rate),
-        Optional.of(SloParser.parse("p99<10ms")),
+        SloParser.parse("p99<10ms"),
         Collections.nCopies(TimeBudget.MIN_BLOCKS, block),
+        List.of(),
         List.of(),
         List.of(),
         null);

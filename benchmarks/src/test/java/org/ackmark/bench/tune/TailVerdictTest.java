@@ -208,7 +208,7 @@ class TailVerdictTest {
         Candidates.of(asked, new Candidates.Facts(200_000, null, 4096), Optional.empty(), List.of())
             .likeliest();
     return new VerifiedSetting(
-        new Finalist(group, 800), asked.slo(), loads, List.of(), List.of(), null);
+        new Finalist(group, 800), asked.bounds(), loads, List.of(), List.of(), List.of(), null);
   }
 
   @Test

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.ackmark.bench.objective.Requirement;
 import org.ackmark.bench.objective.SloParser;
@@ -35,7 +34,8 @@ class VerificationTest {
         List.of(Variant.GROUP, Variant.SYNC).stream()
             .map(variant -> new Finalist(Candidate.of(WalOptions.of(variant)), 500))
             .toList();
-    return new Verification(machine.timed(EASY, budgetNs), EASY.slo(), finalists, _ -> List.of(), 0)
+    return new Verification(
+            machine.timed(EASY, budgetNs), EASY.bounds(), finalists, _ -> List.of(), 0)
         .run();
   }
 
@@ -86,15 +86,15 @@ class VerificationTest {
   void shouldDistinguishAFinalStallFromAnOverload() {
     Latency stalled = new Latency(MS / 5, 55 * MS, null, 60 * MS, "too few values");
     Latency overloaded = new Latency(30 * MS, 59 * MS, null, 60 * MS, "too few values");
-    assertTrue(LoadTestResult.isAllowedStall(60 * MS, stalled, 0, EASY.slo()));
-    assertFalse(LoadTestResult.isAllowedStall(60 * MS, overloaded, 0, EASY.slo()));
-    assertFalse(LoadTestResult.isAllowedStall(300 * MS, stalled, 0, EASY.slo()));
-    assertFalse(LoadTestResult.isAllowedStall(60 * MS, stalled, 0, Optional.empty()));
+    assertTrue(LoadTestResult.isAllowedStall(60 * MS, stalled, 0, EASY.bounds()));
+    assertFalse(LoadTestResult.isAllowedStall(60 * MS, overloaded, 0, EASY.bounds()));
+    assertFalse(LoadTestResult.isAllowedStall(300 * MS, stalled, 0, EASY.bounds()));
+    assertFalse(LoadTestResult.isAllowedStall(60 * MS, stalled, 0, Slo.NONE));
   }
 
   @Test
   void shouldNotTakeALongLinkForAnOverload() {
-    Optional<Slo> slo = Optional.of(SloParser.parse("max<1s"));
+    Slo slo = SloParser.parse("max<1s");
     Latency stalled = new Latency(81 * MS, 190 * MS, null, 200 * MS, "too few values");
     Latency overloaded = new Latency(140 * MS, 199 * MS, null, 200 * MS, "too few values");
     assertTrue(LoadTestResult.isAllowedStall(200 * MS, stalled, 80 * MS, slo));
