@@ -1,10 +1,7 @@
 package org.ackmark.results.model;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -109,12 +106,12 @@ public record HostUse(
    * Returns a row for each host, with the medians of the observations that have the host's values.
    */
   public static List<HostUse> medians(List<Observation> observations) {
-    Map<String, List<HostUse>> byHost = new LinkedHashMap<>();
-    observations.stream()
-        .filter(observation -> observation.hosts() != null)
-        .flatMap(observation -> observation.hosts().stream())
-        .forEach(use -> byHost.computeIfAbsent(use.host, _ -> new ArrayList<>()).add(use));
-    return byHost.values().stream().map(HostUse::median).toList();
+    List<HostUse> all =
+        observations.stream()
+            .filter(observation -> observation.hosts() != null)
+            .flatMap(observation -> observation.hosts().stream())
+            .toList();
+    return Groups.by(all, HostUse::host).values().stream().map(HostUse::median).toList();
   }
 
   private static HostUse median(List<HostUse> all) {

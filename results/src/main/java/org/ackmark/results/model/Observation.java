@@ -3,6 +3,7 @@ package org.ackmark.results.model;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -128,6 +129,11 @@ public record Observation(
   /** Returns the reason for a status other than {@link Status#OK}, or null. */
   public String why() {
     return skipped != null ? skipped : reason;
+  }
+
+  /** Groups observations by point and arm, in the order of their first observation. */
+  public static List<List<Observation>> byRow(List<Observation> all) {
+    return List.copyOf(Groups.by(all, it -> Arrays.<Object>asList(it.point, it.arm)).values());
   }
 
   private static SortedMap<String, Double> checked(Map<String, Double> metrics) {

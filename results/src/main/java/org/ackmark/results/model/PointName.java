@@ -1,6 +1,7 @@
 package org.ackmark.results.model;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Locale;
 
 /**
@@ -67,8 +68,7 @@ public final class PointName {
       encoded.appendCodePoint(c);
       return;
     }
-    for (byte octet : Character.toString(c).getBytes(StandardCharsets.UTF_8)) {
-      encoded.append(String.format(Locale.ROOT, "%%%02X", octet & 0xff));
-    }
+    byte[] octets = Character.toString(c).getBytes(StandardCharsets.UTF_8);
+    HexFormat.of().withPrefix("%").withUpperCase().formatHex(encoded, octets);
   }
 }

@@ -23,6 +23,11 @@ public record Quartiles(double lower, double median, double upper) {
         quantile(sorted, 0.75));
   }
 
+  /** Returns the median of at least one value. */
+  public static double medianOf(List<Double> values) {
+    return medianOf(values, value -> value);
+  }
+
   /** Returns the median of a field; null if any item lacks it, as the rest would be biased. */
   public static <T> Double medianOf(List<T> items, Function<T, ? extends Number> field) {
     if (items.isEmpty() || items.stream().anyMatch(it -> field.apply(it) == null)) {

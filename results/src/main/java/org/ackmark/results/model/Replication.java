@@ -160,15 +160,24 @@ public record Replication(
 
   /** Returns the quorum and the level for people, such as {@code 2 of 3 synced}. */
   public String words() {
-    boolean usualReads = readQuorum + writeQuorum == replicas + 1;
-    return Terms.quorum(writeQuorum, replicas)
-        + (usualReads ? " " : " R=" + readQuorum + " ")
-        + level.toLowerCase(Locale.ROOT);
+    return Phrases.joined(
+        " ", Terms.quorum(writeQuorum, replicas), unusualReads(), level.toLowerCase(Locale.ROOT));
+  }
+
+  /** Returns a phrase such as {@code R=1}; nothing if R is the least that meets every write. */
+  public String unusualReads() {
+    return readQuorum + writeQuorum == replicas + 1 ? "" : "R=" + readQuorum;
   }
 
   /** Returns N, R, W and the level as identifiers have them, such as {@code 3/2/2 SYNCED}. */
   public String label() {
     return replicas + "/" + readQuorum + "/" + writeQuorum + " " + level;
+  }
+
+  /** Returns how many machines of a point may fail, given its guarantee; 0 without replicas. */
+  public static int mayFail(Point point) {
+    boolean synced = point.guarantee() == Guarantee.POWER_LOSS;
+    return of(point).map(on -> mayFail(on.replicas, on.writeQuorum, synced)).orElse(0);
   }
 
   /** Returns how many of a point's replicas run on the measuring machine; 1 if it has none. */

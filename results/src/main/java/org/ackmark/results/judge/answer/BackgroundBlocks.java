@@ -3,7 +3,6 @@ package org.ackmark.results.judge.answer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.results.model.BackgroundPlace;
@@ -24,17 +23,9 @@ public record BackgroundBlocks(BackgroundPlace place, List<Block> blocks) {
   public record Block(
       Latency latency, double commitsPerSecond, Breakdown breakdown, boolean disturbed) {
     static Block of(Observation observation) {
-      Function<String, Long> response =
-          name ->
-              Optional.ofNullable(observation.metrics().get("response" + name))
-                  .map(Double::longValue)
-                  .orElse(null);
-      Long maxNs = response.apply("MaxNs");
+      Latency response = observation.response();
       return new Block(
-          maxNs == null
-              ? observation.latency()
-              : new Latency(
-                  response.apply("P50Ns"), response.apply("P99Ns"), null, maxNs, "not needed"),
+          response.maxNs() == null ? observation.latency() : response,
           observation.cost().commitsPerSecond(),
           observation.breakdown(),
           observation.status() == Status.DISTURBED);

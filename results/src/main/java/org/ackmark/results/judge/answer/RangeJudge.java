@@ -40,14 +40,7 @@ final class RangeJudge {
         Comparator.comparing(Promise::guarantee).thenComparingInt(Promise::machines);
 
     static Promise of(LoadCurve row) {
-      Guarantee guarantee = row.point().guarantee();
-      return new Promise(
-          guarantee,
-          Replication.of(row.point())
-              .map(on ->
-                  Replication.mayFail(
-                      on.replicas(), on.writeQuorum(), guarantee == Guarantee.POWER_LOSS))
-              .orElse(0));
+      return new Promise(row.point().guarantee(), Replication.mayFail(row.point()));
     }
   }
 

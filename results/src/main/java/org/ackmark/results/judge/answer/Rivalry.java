@@ -1,6 +1,5 @@
 package org.ackmark.results.judge.answer;
 
-import java.util.Comparator;
 import java.util.List;
 import org.ackmark.results.judge.tradeoff.Tradeoff;
 import org.ackmark.results.stats.PairedRatio;
@@ -8,11 +7,6 @@ import org.ackmark.results.stats.RatioFamily;
 
 /** One of Ackmark's rows against another under the same load. Both have a rate. Immutable. */
 record Rivalry(Tradeoff own, Tradeoff other) {
-  /** The greatest row is the one to beat: the fastest of those with the strongest guarantee. */
-  static final Comparator<Tradeoff> STRENGTH =
-      Comparator.comparing((Tradeoff it) -> it.point().guarantee())
-          .thenComparingDouble(Tradeoff::perSecond);
-
   /** Returns whether Ackmark's row promises no less, and both were checked alike. */
   boolean isFair() {
     return own.unchecked() == other.unchecked()

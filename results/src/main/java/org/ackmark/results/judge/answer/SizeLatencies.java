@@ -1,6 +1,5 @@
 package org.ackmark.results.judge.answer;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.ackmark.results.model.BackgroundPlace;
@@ -30,9 +29,7 @@ public record SizeLatencies(String title, List<Row> rows) {
   public static List<SizeLatencies> in(List<Observation> observations) {
     List<Observation> mixed =
         observations.stream().filter(each -> each.breakdown().sizes() != null).toList();
-    return Groups.by(mixed, each -> Arrays.asList(each.point(), each.arm())).values().stream()
-        .map(SizeLatencies::of)
-        .toList();
+    return Observation.byRow(mixed).stream().map(SizeLatencies::of).toList();
   }
 
   /** Returns the table of some measurements of one point, of which there must be one. */

@@ -163,7 +163,7 @@ public final class StoreRace {
   private Optional<Tradeoff> ownPuts() {
     return putsOfLargest()
         .filter(it -> !isForeign(it) && it.hasReliableRate())
-        .max(Rivalry.STRENGTH);
+        .max(Tradeoff.STRENGTH);
   }
 
   private Stream<Tradeoff> putsOfLargest() {
@@ -196,7 +196,7 @@ public final class StoreRace {
     Optional<Rivalry> rival =
         putsOfLargest()
             .filter(it -> isForeign(it) && it.unchecked() == own.unchecked())
-            .max(Rivalry.STRENGTH)
+            .max(Tradeoff.STRENGTH)
             .map(other -> new Rivalry(own, other))
             .filter(Rivalry::isFair);
     Optional<Rivalry> log = bareLog(own).map(it -> new Rivalry(own, it));

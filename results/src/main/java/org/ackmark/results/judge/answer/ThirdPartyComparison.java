@@ -92,7 +92,7 @@ public final class ThirdPartyComparison {
       List<Tradeoff> rivals =
           all.stream().filter(row -> others.contains(row.point().variant())).toList();
       if (!rivals.isEmpty()) {
-        Tradeoff other = Collections.max(rivals, Rivalry.STRENGTH);
+        Tradeoff other = Collections.max(rivals, Tradeoff.STRENGTH);
         fields.put(other, rivals);
         all.stream()
             .filter(own -> !rivals.contains(own) && own.hasReliableRate() && !own.loses().broken())

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ackmark.results.model.Cost;
-import org.ackmark.results.model.Groups;
 import org.ackmark.results.model.HostUse;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Limit;
@@ -82,13 +81,9 @@ public record Summary(
     reasons = List.copyOf(reasons);
   }
 
-  private record Key(Point point, String arm) {}
-
   /** Returns one summary for each point and arm, in the order of their first observation. */
   public static List<Summary> of(List<Observation> observations) {
-    return Groups.by(observations, o -> new Key(o.point(), o.arm())).entrySet().stream()
-        .map(group -> summary(group.getKey(), group.getValue()))
-        .toList();
+    return Observation.byRow(observations).stream().map(Summary::ofRow).toList();
   }
 
   /**
@@ -121,11 +116,12 @@ public record Summary(
     return rate == null ? -1 : rate;
   }
 
-  private static Summary summary(Key key, List<Observation> all) {
+  /** Returns the summary of observations that have one point and arm. */
+  public static Summary ofRow(List<Observation> all) {
     List<Observation> used = used(all);
     return new Summary(
-        key.point,
-        key.arm,
+        all.getFirst().point(),
+        all.getFirst().arm(),
         all.size(),
         used.size(),
         used.stream().anyMatch(observation -> observation.status() != Status.OK),

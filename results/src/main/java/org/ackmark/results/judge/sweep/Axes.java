@@ -152,10 +152,7 @@ final class Axes {
 
   private static Value quorum(Replication on) {
     String label = Terms.quorum(on.writeQuorum(), on.replicas());
-    String reads =
-        on.readQuorum() + on.writeQuorum() == on.replicas() + 1
-            ? ""
-            : " (R=" + on.readQuorum() + ")";
+    String reads = on.unusualReads().isEmpty() ? "" : " (" + on.unusualReads() + ")";
     return Value.named(
         100.0 * on.replicas() + on.writeQuorum(),
         label + reads,

@@ -227,12 +227,10 @@ final class Trend implements Statement {
 
   /** Returns the fastest of the safest logs that lack the varied setting. */
   private Optional<Line> otherLog() {
-    Comparator<Line> best =
-        Comparator.comparing((Line it) -> it.steps().getFirst().row().point().guarantee())
-            .thenComparing(it -> it.steps().getFirst().row().perSecond());
+
     return panel.lines().stream()
         .filter(it -> !ratios.isEmpty() && isComparable(it.steps().getFirst()))
-        .max(best);
+        .max(Comparator.comparing(it -> it.steps().getFirst().row(), Tradeoff.STRENGTH));
   }
 
   private Optional<PairedRatio> ratioTo(Line other) {

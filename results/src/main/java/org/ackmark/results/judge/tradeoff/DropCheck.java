@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.ackmark.results.judge.summary.Throughput;
+import org.ackmark.results.model.Quartiles;
 
 /**
  * Decides what a slow sustained run means. If the sustained load is the cause, as with a write
@@ -53,7 +54,7 @@ public record DropCheck(List<Double> blocks, Sustained run, boolean stalls) {
 
   /** Returns the best sustained rate as a share of the blocks' median. */
   public double share() {
-    return Collections.max(lastingRates()) / Fall.median(blocks);
+    return Collections.max(lastingRates()) / Quartiles.medianOf(blocks);
   }
 
   /** Returns whether the sustained runs were slower than the usual drift of a machine explains. */
@@ -75,7 +76,8 @@ public record DropCheck(List<Double> blocks, Sustained run, boolean stalls) {
         end.isEmpty()
             ? run.window().durationNs()
             : Math.max(end.getLast().startNs(), run.intervals().get(1).startNs());
-    return Optional.of(new Fall(Fall.median(blocks), Fall.median(lastingRates()), null, afterNs));
+    return Optional.of(
+        new Fall(Quartiles.medianOf(blocks), Quartiles.medianOf(lastingRates()), null, afterNs));
   }
 
   /**
@@ -101,6 +103,6 @@ public record DropCheck(List<Double> blocks, Sustained run, boolean stalls) {
   }
 
   private double slowestBlock() {
-    return Math.max(Collections.min(blocks), USUAL_SLOWEST_SHARE * Fall.median(blocks));
+    return Math.max(Collections.min(blocks), USUAL_SLOWEST_SHARE * Quartiles.medianOf(blocks));
   }
 }

@@ -1,6 +1,5 @@
 package org.ackmark.results.judge.tradeoff;
 
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +35,8 @@ public record Fall(double fromPerSecond, double toPerSecond, Integer block, Long
       if (before.size() >= MIN_BLOCKS_BEFORE
           && after.size() >= MIN_BLOCKS_AFTER
           && Collections.max(after) < MIN_BRIEF_SHARE * Collections.min(before)) {
-        return Optional.of(new Fall(median(before), median(after), block, null));
+        return Optional.of(
+            new Fall(Quartiles.medianOf(before), Quartiles.medianOf(after), block, null));
       }
     }
     return Optional.empty();
@@ -46,10 +46,6 @@ public record Fall(double fromPerSecond, double toPerSecond, Integer block, Long
   boolean isOverIn(Sustained run) {
     return Sustained.doubt(run.window()).isEmpty()
         && Throughput.of(run.window()) >= MIN_BRIEF_SHARE * fromPerSecond;
-  }
-
-  static double median(Collection<Double> values) {
-    return Quartiles.of(values.stream().mapToDouble(Double::doubleValue).toArray()).median();
   }
 
   /** Returns a phrase such as {@code from 200,000 to 5,000 in block 6}. */

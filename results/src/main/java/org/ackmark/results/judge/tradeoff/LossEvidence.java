@@ -83,10 +83,7 @@ public record LossEvidence(Losses alone, ReplicaLosses replicated, List<Finding>
 
   private static MayFail mayFail(Point point, RowTests tests, RowLoss power, RowLoss away) {
     boolean synced = point.guarantee() == Guarantee.POWER_LOSS;
-    int machines =
-        Replication.of(point)
-            .map(on -> Replication.mayFail(on.replicas(), on.writeQuorum(), synced))
-            .orElse(0);
+    int machines = Replication.mayFail(point);
     if (away.check() == Check.BROKEN) {
       return new MayFail(0, away);
     }

@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Quartiles;
 
 /**
  * The speed of the whole machine during a run, as the rows of one load show it. Immutable.
@@ -32,7 +33,7 @@ public record MachineSpeed(SortedMap<Integer, Double> byBlock) {
     }
     shares.values().removeIf(ofBlock -> ofBlock.size() < MIN_ROWS);
     SortedMap<Integer, Double> speeds = new TreeMap<>();
-    shares.forEach((block, ofBlock) -> speeds.put(block, Fall.median(ofBlock)));
+    shares.forEach((block, ofBlock) -> speeds.put(block, Quartiles.medianOf(ofBlock)));
     return new MachineSpeed(speeds);
   }
 

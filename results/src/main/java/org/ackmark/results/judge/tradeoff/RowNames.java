@@ -107,12 +107,12 @@ public record RowNames(List<Point> points) {
       return "";
     }
     boolean engine = on.protocol().equals(point.variant());
-    boolean usualReads = on.readQuorum() + on.writeQuorum() == on.replicas() + 1;
+
     return Phrases.joined(
         " ",
         Replication.protocolOf(point).replaceFirst("^(log|ratis|etcd)\\b,? ?", "")
             + Zoning.networkAmong(point, points),
-        engine || usualReads ? "" : "R=" + on.readQuorum(),
+        engine ? "" : on.unusualReads(),
         engine || hasOwnLevel(point) ? "" : on.level().toLowerCase(Locale.ROOT));
   }
 

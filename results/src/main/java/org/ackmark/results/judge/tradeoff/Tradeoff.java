@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +68,10 @@ public record Tradeoff(
     @JsonIgnore Tradeoff healthy,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean unchecked)
     implements TradeoffBuilder.With {
+  /** The greatest row is the one to beat: the fastest of those with the strongest guarantee. */
+  public static final Comparator<Tradeoff> STRENGTH =
+      Comparator.comparing((Tradeoff it) -> it.point().guarantee())
+          .thenComparingDouble(Tradeoff::perSecond);
 
   private static final int MIN_BLOCKS_FOR_INTERVAL = 3;
   private static final double NEAR_DISK_LIMIT = 0.5;

@@ -68,7 +68,7 @@ public record Tradeoffs(
     List<Tradeoff> all = new ArrayList<>();
     List<Sustained> sustained = tails.run() == null ? List.of() : Sustained.in(tails.run());
     Tiebreak tiebreak = tails.run() == null ? Tiebreak.NONE : Tiebreak.in(tails.run());
-    List<List<Observation>> byRow = byRow(observations);
+    List<List<Observation>> byRow = Observation.byRow(observations);
     Map<String, MachineSpeed> speeds = speeds(byRow);
     for (List<Observation> own : byRow) {
       MachineSpeed machine = speeds.get(own.getFirst().point().writersLabel());
@@ -78,11 +78,6 @@ public record Tradeoffs(
     byWork(all.stream().map(row -> row.withUnchecked(Sustained.putInDoubt(row, all))).toList())
         .forEach((work, rows) -> tables.addAll(byLoad(work, rows)));
     return tables;
-  }
-
-  private static List<List<Observation>> byRow(List<Observation> observations) {
-    return List.copyOf(
-        Groups.by(observations, it -> Arrays.<Object>asList(it.point(), it.arm())).values());
   }
 
   /** Returns the speed of the machine under each load. */
@@ -110,7 +105,7 @@ public record Tradeoffs(
    */
   public static Map<Point, Double> lastingRates(List<Observation> observations, Path run) {
     List<Sustained> sustained = run == null ? List.of() : Sustained.in(run);
-    List<List<Observation>> byRow = byRow(observations);
+    List<List<Observation>> byRow = Observation.byRow(observations);
     Map<String, MachineSpeed> speeds = speeds(byRow);
     Map<Point, Double> rates = new HashMap<>();
     for (List<Observation> own : byRow) {
@@ -199,9 +194,7 @@ public record Tradeoffs(
   private Optional<Tradeoff> fastestOfSafest() {
     return rows.stream()
         .filter(it -> it.hasReliableRate() && !it.loses().broken())
-        .max(
-            Comparator.comparing((Tradeoff it) -> it.point().guarantee())
-                .thenComparing(Tradeoff::perSecond));
+        .max(Tradeoff.STRENGTH);
   }
 
   /** Builds, faults and background I/O have comparisons of their own. */

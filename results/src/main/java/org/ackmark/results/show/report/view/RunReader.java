@@ -12,9 +12,7 @@ import org.ackmark.results.judge.crash.Losses;
 import org.ackmark.results.judge.crash.ReplicaLosses;
 import org.ackmark.results.judge.summary.Summary;
 import org.ackmark.results.judge.tune.TuneResult;
-import org.ackmark.results.model.Groups;
 import org.ackmark.results.model.Observation;
-import org.ackmark.results.model.Point;
 import org.ackmark.results.model.ResultsException;
 import org.ackmark.results.model.Run;
 import org.ackmark.results.model.environment.Environment;
@@ -35,8 +33,6 @@ public final class RunReader {
   private RunReader(RunDirectory directory) {
     this.directory = directory;
   }
-
-  private record Key(Point point, String arm) {}
 
   /**
    * Reads the run in a directory.
@@ -141,8 +137,8 @@ public final class RunReader {
   private List<PointResult> points(List<Observation> observations) {
     HistogramReader histograms = new HistogramReader(directory, errors::add);
     List<PointResult> points =
-        Groups.by(observations, o -> new Key(o.point(), o.arm())).values().stream()
-            .map(all -> histograms.measured(Summary.of(all).getFirst(), all))
+        Observation.byRow(observations).stream()
+            .map(all -> histograms.measured(Summary.ofRow(all), all))
             .toList();
     gaps.addAll(histograms.gaps());
     return points;
