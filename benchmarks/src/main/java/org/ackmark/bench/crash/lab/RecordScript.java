@@ -171,9 +171,12 @@ public record RecordScript(
   }
 
   public ByteBuffer record(long lsn) {
-    return numbered
-        ? new NumberedRecord(lsn, lsn - 1).encode(this, generation(lsn))
-        : batch(lsn).toRecord();
+    return numbered ? record(lsn, lsn - 1) : batch(lsn).toRecord();
+  }
+
+  /** Returns a numbered record whose append may overlap with those above {@code after}. */
+  public ByteBuffer record(long number, long after) {
+    return new NumberedRecord(number, after).encode(this, generation(number));
   }
 
   public int recordBytes(long lsn) {

@@ -35,17 +35,31 @@ record LogSubject() implements Subject {
   public Client start(SimulatedReplicas replicas, Supplier<Duration> delays) throws IOException {
     Wal log = replicas.startLog(delays).open(replicas.disks().getFirst(), 0);
     return new Client() {
+      private final BitSet appended = new BitSet(); // guarded by this
+
       @Override
-      public Task blockingWrite(int number) throws IOException {
-        long lsn = log.append(SCRIPT.record(number + 1L));
-        return () -> log.commit(lsn);
+      public Task blockingWrite(int number) {
+        return () -> log.commit(append(number));
+      }
+
+      // Holds no lock while it calls the log, so that appends overlap.
+      private long append(int number) throws IOException {
+        long lsn = log.append(SCRIPT.record(number + 1L, appendedWithoutGap()));
+        synchronized (this) {
+          appended.set(number);
+        }
+        return lsn;
+      }
+
+      private synchronized int appendedWithoutGap() {
+        return appended.nextClearBit(0);
       }
 
       @Override
       public CompletionStage<?> write(int number) throws IOException {
         CompletableFuture<Void> acknowledged = new CompletableFuture<>();
         log.commit(
-            log.append(SCRIPT.record(number + 1L)),
+            append(number),
             (_, failure) -> {
               if (failure == null) {
                 acknowledged.complete(null);

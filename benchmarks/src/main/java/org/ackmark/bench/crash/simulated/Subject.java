@@ -16,8 +16,8 @@ import org.ackmark.wal.sim.SimDisk;
 interface Subject {
   /** Writes to a running subject. One thread calls it, with ascending numbers. */
   interface Client {
-    /** Returns a call that blocks until the write is acknowledged. Any thread may run it. */
-    Task blockingWrite(int number) throws IOException;
+    /** Returns a call that writes, and blocks until that is acknowledged. Calls may overlap. */
+    Task blockingWrite(int number);
 
     /** Returns a stage that completes when the write is acknowledged. */
     CompletionStage<?> write(int number) throws IOException;

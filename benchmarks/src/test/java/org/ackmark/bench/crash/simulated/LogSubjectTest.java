@@ -5,18 +5,24 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.ackmark.bench.crash.simulated.ReplicaLab.Case;
 import org.ackmark.bench.crash.simulated.ReplicaTally.Trial;
+import org.ackmark.bench.process.Tasks.Task;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.crash.ReplicaLoss;
 import org.ackmark.results.judge.crash.ReplicaLoss.Fate;
 import org.ackmark.wal.Variant;
 import org.ackmark.wal.WalOptions;
+import org.ackmark.wal.sim.CrashClass;
+import org.ackmark.wal.sim.SimDisk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +74,20 @@ class LogSubjectTest {
             new Case(log, ALL, Fate.BACK),
             new Case(log, Set.of(1, 2), Fate.BACK),
             new Case(log, Set.of(1, 2), Fate.AWAY)));
+  }
+
+  @Test
+  void shouldNotAppendBlockingWritesInTurnNorBlameALogForTheirOrder() throws Exception {
+    TestedReplicas log = TestedReplicas.log(LogSpec.of(WalOptions.of(Variant.GROUP)));
+    try (var replicas = new SimulatedReplicas(log);
+        var restarted = new SimulatedReplicas(log)) {
+      Subject.Client client = log.subject().start(replicas, () -> Duration.ZERO);
+      List<Task> writes = IntStream.range(0, 3).mapToObj(client::blockingWrite).toList();
+      writes.get(2).run();
+      writes.get(0).run();
+      SimDisk left = replicas.disks().getFirst().crashLosingAll(CrashClass.POWER);
+      assertEquals("{0, 2}", log.subject().held(restarted, Map.of(0, left), 3).toString());
+    }
   }
 
   @Test
