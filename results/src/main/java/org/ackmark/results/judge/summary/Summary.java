@@ -117,7 +117,7 @@ public record Summary(
   }
 
   /** Returns the summary of observations that have one point and arm. */
-  public static Summary ofRow(List<Observation> all) {
+  private static Summary ofRow(List<Observation> all) {
     List<Observation> used = used(all);
     return new Summary(
         all.getFirst().point(),

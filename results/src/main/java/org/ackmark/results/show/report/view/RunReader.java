@@ -138,7 +138,7 @@ public final class RunReader {
     HistogramReader histograms = new HistogramReader(directory, errors::add);
     List<PointResult> points =
         Observation.byRow(observations).stream()
-            .map(all -> histograms.measured(Summary.ofRow(all), all))
+            .map(all -> histograms.measured(Summary.of(all).getFirst(), all))
             .toList();
     gaps.addAll(histograms.gaps());
     return points;
