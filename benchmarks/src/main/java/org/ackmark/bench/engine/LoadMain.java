@@ -118,7 +118,9 @@ public final class LoadMain {
     loads.forEach(OpenLoad::endWarmUp);
     long[] beforeNs = trial.shards().stream().mapToLong(Target::writeBackNs).toArray();
     Sample sample = trial.measure(watched, request.windowNs, false);
-    request.assignment.log().writeHistograms(sample.intervals());
+    if (request.offer.ratePerSecond() > 0) { // no observation names those of a capacity
+      request.assignment.log().writeHistograms(sample.intervals());
+    }
     return watched.result(
         sample,
         trial.shards().stream()

@@ -18,9 +18,15 @@ import org.ackmark.results.store.json.PlainJson;
  * @param capacityPerSecond stored with the observation; 0 if it was not measured
  * @param mayRepeat whether the window is measured again if the system took memory away in it
  * @param settles whether whole windows extend the warm-up of a fresh JVM while it still compiles
+ * @param endsJvm whether the worker ends with the window
  */
 public record RateLoop(
-    long seed, Optional<Slo> slo, long capacityPerSecond, boolean mayRepeat, boolean settles)
+    long seed,
+    Optional<Slo> slo,
+    long capacityPerSecond,
+    boolean mayRepeat,
+    boolean settles,
+    boolean endsJvm)
     implements Loop {
   @Override
   public Attempt measure(ReadyWindow ready) throws IOException, InterruptedException {
@@ -34,6 +40,9 @@ public record RateLoop(
       ready.settle(); // waits for deletions and new segments
     }
     LoadResult result = call(ready);
+    if (endsJvm) { // before the disk settles, because that frees the files which it still holds
+      ready.window().jvm().worker().close();
+    }
     result = result.with(ready.examined(result.trial()));
     ready.settle();
     return new LoadMetrics(
@@ -53,7 +62,7 @@ public record RateLoop(
             point.scenario().bursts());
     LoadMain.Request request =
         new LoadMain.Request(
-            ready.assignment(offer.ratePerSecond() > 0),
+            ready.assignment(/* stored= */ true),
             offer,
             point.benchmark().usesStore(),
             window.lengthNs(),

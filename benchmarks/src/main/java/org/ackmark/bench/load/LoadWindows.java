@@ -55,6 +55,9 @@ final class LoadWindows implements AutoCloseable {
     WarmUp warmUp =
         worker.running() && repetition > 0 && keepsItsCode(log) ? REPEATED_STEP : plan.warmUp();
     boolean mayRepeat = mayRepeat(point, lengthNs);
+    // A fixed warm-up must be the same for all loads, and nodes can't outlive their directories.
+    boolean endsJvm =
+        !plan.warmUp().automatic() || (log.replication().isPresent() && !log.recycles());
     Window window =
         new Window(
             subject,
@@ -67,14 +70,10 @@ final class LoadWindows implements AutoCloseable {
                 plan.slo(),
                 capacityPerSecond,
                 mayRepeat,
-                mayRepeat && settles(log)));
+                mayRepeat && settles(log),
+                endsJvm));
     runner.requireFree(window);
-    Attempt attempt = runner.run(window);
-    // A fixed warm-up must be the same for all loads, and nodes can't outlive their directories.
-    if (!plan.warmUp().automatic() || (log.replication().isPresent() && !log.recycles())) {
-      worker.close();
-    }
-    return attempt;
+    return runner.run(window);
   }
 
   /**
