@@ -139,11 +139,15 @@ public record MeasuredSystems(
 
   private MeasuredSetting of(String system, String setting) {
     String title = system + " " + setting;
+    List<SettingLoss> tested =
+        Stream.concat(losses.stream(), faults.stream())
+            .filter(it -> it.title().equals(title))
+            .toList();
     return new MeasuredSetting(
         system,
         setting,
         costs.stream().filter(each -> each.title().equals(title)).toList(),
-        losses.stream().filter(each -> each.title().equals(title)).toList(),
-        faults.stream().filter(each -> each.title().equals(title)).toList());
+        tested.stream().filter(each -> each.fault() == null).toList(),
+        tested.stream().filter(each -> each.fault() != null).toList());
   }
 }
