@@ -66,8 +66,8 @@ final class PairedOptions {
       names = "--pairs",
       defaultValue = "20",
       description =
-          "With --variant: number of times to alternate between the log and raw writes (default:"
-              + " ${DEFAULT-VALUE}).")
+          "With --variant: number of times to alternate between the log and raw writes, at least 4"
+              + " (default: ${DEFAULT-VALUE}).")
   private int pairs;
 
   @Option(
@@ -174,13 +174,14 @@ final class PairedOptions {
   ProbeEstimate estimate(PairedLoad load) {
 
     long timeNs = PairedRun.durationNs(load, pairs, SLICE_NS);
+    double loadedNs = timeNs / (load.hasParts() ? 2.0 : 1); // the parts have a single writer
     Pace pace = new Pace(load.point(), DiskSpeed.TYPICAL);
     return new ProbeEstimate(
         "%s against raw writes and syncs, in %s pairs of time slices"
             .formatted(load.variant().label(), pairs),
         timeNs,
         null,
-        (long) pace.bytes(pace.capacityPerSecond(), (double) timeNs),
+        (long) pace.bytes(pace.capacityPerSecond(), loadedNs),
         Sides.occupiedBytes(load));
   }
 

@@ -72,7 +72,7 @@ record LoadEstimate(LoadPlan plan) {
     }
     long ofLogs =
         plan.rows().stream()
-            .mapToLong(row -> row.log().replicas() * new LoadSpace(plan, row).bytesAtRates().sum())
+            .mapToLong(row -> row.log().replicas() * new LoadSpace(plan, row).maxDeviceBytes())
             .sum();
     return OptionalLong.of(loadsPerRate() * ofLogs + backgroundBytes());
   }

@@ -5,6 +5,7 @@ import org.ackmark.bench.engine.Window;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
+import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 
 /** Computes how many bytes the log of an open loop writes and keeps. Immutable. */
@@ -17,6 +18,8 @@ record LoadSpace(LoadPlan plan, Point row) {
 
   /** Header of a record in the log, and padding. */
   private static final int BESIDE_RECORD_BYTES = 48;
+
+  private static final int PAGE_BYTES = 4096;
 
   /** Room for the commits that the JIT compiler needs, if they can't be made in memory. */
   private static final long SMALL_GROUPS_BYTES = 256L << 20;
@@ -55,8 +58,16 @@ record LoadSpace(LoadPlan plan, Point row) {
     return new LogFiles.Need(files.folderName(), files.neededBytes(storedBytes(expectedBytes)));
   }
 
-  /** Returns the most that one replica writes at each of the given rates. */
-  LongStream bytesAtRates() {
+  /** Returns the most that one replica's device writes for a window at each of the given rates. */
+  long maxDeviceBytes() {
+    long recordBytes = row.recordBytes() + BESIDE_RECORD_BYTES;
+    // Each record may get a sync of its own, which writes its last page again.
+    long pageBytes = row.log().level() == Level.SYNCED ? PAGE_BYTES : 0;
+    long loggedBytes = bytesAtRates().sum();
+    return loggedBytes + loggedBytes / recordBytes * pageBytes;
+  }
+
+  private LongStream bytesAtRates() {
     return plan.ratesPerSecond().stream().mapToLong(rate -> maxBytes(rate, plan.windowNs(rate)));
   }
 

@@ -18,7 +18,7 @@ final class PlanText {
     boolean longer =
         (plan.drawsCurve() && plan.lengthens())
             || plan.ratesPerSecond().stream().anyMatch(it -> plan.windowNs(it) > windowNs);
-    return "open loop%s: %s, %s%s for %s%s, about %s%s%s"
+    return "open loop%s: %s, %s%s for %s%s, about %s\non a fast disk about %s written%s"
         .formatted(
             largest.benchmark().usesStore()
                 ? " of puts into " + Quantities.count(largest.value(Parameter.KEYS), "key")
@@ -35,10 +35,7 @@ final class PlanText {
             (longer ? "at least " : "") + Quantities.exactTime(windowNs),
             rates == 1 ? "" : " each",
             Quantities.duration(estimate.timeNs()),
-            estimate.maxBytes().isPresent()
-                ? ", at most " + Quantities.size(estimate.maxBytes().getAsLong())
-                : "\non a fast disk about %s written"
-                    .formatted(Quantities.size(estimate.likelyBytes())),
+            Quantities.size(estimate.likelyBytes()),
             plan.blocks() == 1
                 ? ""
                 : "\n%s in %s blocks%s"

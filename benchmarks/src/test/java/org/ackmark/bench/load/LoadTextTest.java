@@ -126,6 +126,13 @@ class LoadTextTest {
   }
 
   @Test
+  void shouldNotLeaveThePagesOfSyncsOutOfTheMostThatALoadWrites() {
+    LoadEstimate light = new LoadEstimate(plan(Optional.empty(), List.of(1_000L)));
+    assertTrue(light.likelyBytes() > 5 * 1_000 * 4096, "each record has a sync of its own");
+    assertTrue(light.maxBytes().orElseThrow() >= 0.99 * light.likelyBytes());
+  }
+
+  @Test
   void shouldNotMissARateForTheTwoSyncsOfASlowDisk() {
     long rate = 2_000;
     long inTime = 5 * rate - 400; // 200 ms of records
