@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import org.ackmark.bench.machine.limit.LongestSpans;
 import org.ackmark.bench.machine.limit.Span;
 import org.ackmark.bench.measure.open.Ticker;
-import org.ackmark.results.model.Quantile;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.results.store.latency.LatencyHistogram;
 import org.ackmark.wal.format.SegmentName;
 import org.ackmark.wal.io.Disk;
@@ -194,7 +194,7 @@ public final class WatchedDisk extends ForwardingDisk {
     }
 
     synchronized OptionalLong medianNs() {
-      return all.quantileNs(Quantile.P50);
+      return all.quantileNs(Statistic.P50);
     }
 
     synchronized List<Span> longerThan(long ns) {

@@ -28,7 +28,6 @@ import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.limit.SlowCommits;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Metric;
-import org.ackmark.results.model.Quantile;
 import org.ackmark.results.model.Readings;
 import org.ackmark.results.model.Slo;
 import org.ackmark.results.store.latency.LatencyHistogram;
@@ -122,7 +121,7 @@ final class WatchedLoad implements Load {
     Map<String, Long> counts = new HashMap<>(tail == null ? Map.of() : tail.metrics());
     LatencyHistogram lateness = new LatencyHistogram();
     loads.forEach(it -> lateness.add(it.loop().lateness()));
-    lateness.quantileNs(Quantile.P99).ifPresent(ns -> counts.put("lateSendP99Ns", ns));
+    lateness.quantileNs(Slo.Statistic.P99).ifPresent(ns -> counts.put("lateSendP99Ns", ns));
     LogSpec log = request.assignment().log().spec();
     if (log.syncsOnlyOnRequest() || log.defersSyncs()) {
       long paidNs = request.assignment().rules().paysWriteBack() ? writeBackNs : 0;

@@ -10,7 +10,7 @@ import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
-import org.ackmark.results.model.Quantile;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Preallocation;
 import org.ackmark.wal.spi.LogProvider;
@@ -186,7 +186,7 @@ record LogSpace(Point point, Limits limits) {
     }
     long loadNs =
         limits.warmUp().expectedNs(log, true) + point.scenario().windowNs(limits.timeNs());
-    double syncs = SYNC_RATE_MARGIN * loadNs / Math.max(1, syncNs) + Quantile.P99.minCount();
+    double syncs = SYNC_RATE_MARGIN * loadNs / Math.max(1, syncNs) + Statistic.P99.minCount();
     // A direct write takes whole blocks, however few records it holds.
     return Math.min(
         maxBytes(),

@@ -22,7 +22,7 @@ import org.ackmark.bench.scenario.BackgroundIo;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.Recording;
 import org.ackmark.results.model.Observation;
-import org.ackmark.results.model.Quantile;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
 
@@ -128,7 +128,7 @@ record RunWindows(
             .isPresent();
     // Writers may split into two groups that sync in turn.
     double commitsPerSync = groups ? Math.max(1, point.writers() / 2.0 / point.log().shards()) : 1;
-    double neededNs = SYNC_TIME_MARGIN * Quantile.P99.minCount() * syncNs / commitsPerSync;
+    double neededNs = SYNC_TIME_MARGIN * Statistic.P99.minCount() * syncNs / commitsPerSync;
     return Math.clamp((long) neededNs, timeNs, timeNs + Trial.MAX_EXTENSION_NS);
   }
 

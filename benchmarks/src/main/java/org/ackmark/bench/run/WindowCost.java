@@ -5,7 +5,7 @@ import org.ackmark.bench.engine.Pace;
 import org.ackmark.bench.measure.Trial;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
-import org.ackmark.results.model.Quantile;
+import org.ackmark.results.model.Slo.Statistic;
 
 /** Predicts how long a window of a run takes on a disk, and what it writes. Immutable. */
 record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
@@ -31,10 +31,10 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
       return 0;
     }
     if (!reuse.rehearses(point)) {
-      return Quantile.P99.minCount();
+      return Statistic.P99.minCount();
     }
-    Quantile shown =
-        point.writers() == 1 && point.benchmark().usesStore() ? Quantile.P50 : Quantile.P99;
+    Statistic shown =
+        point.writers() == 1 && point.benchmark().usesStore() ? Statistic.P50 : Statistic.P99;
     // The table pools the blocks, of which a third may be left out.
     long share = Math.ceilDiv(shown.minCount(), Math.ceilDiv(2 * profile.blocks(), 3));
     return Math.max(share, new LogSpace(point, profile.limits()).minRecords());

@@ -32,9 +32,9 @@ import org.ackmark.results.model.BackgroundPlace;
 import org.ackmark.results.model.Breakdown;
 import org.ackmark.results.model.Latency;
 import org.ackmark.results.model.Objective.Outcome;
-import org.ackmark.results.model.Quantile;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Slo;
+import org.ackmark.results.model.Slo.Statistic;
 
 /**
  * The part of {@code ackmark check} that writes at a fixed rate alone and beside background I/O, in
@@ -111,7 +111,7 @@ record BackgroundCheck(
    */
   Result run(CheckedDisk disk, Writes writes) throws IOException, UnavailableException {
     WriteStream log = writes.streams.getFirst();
-    long values = Math.max(Quantile.P99.minCount(), writes.slo.map(Slo::minCount).orElse(0L));
+    long values = Math.max(Statistic.P99.minCount(), writes.slo.map(Slo::minCount).orElse(0L));
     long windowNs =
         io.windowNs(
             Math.clamp(

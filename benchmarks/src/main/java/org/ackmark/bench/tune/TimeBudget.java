@@ -8,7 +8,7 @@ import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 import org.ackmark.results.judge.answer.SeparateDisk;
-import org.ackmark.results.model.Quantile;
+import org.ackmark.results.model.Slo.Statistic;
 
 /**
  * Plans load test durations so that tuning fits in the {@code --time} limit. {@link TimedTrials}
@@ -110,7 +110,7 @@ record TimeBudget(Requirement requirement, long budgetNs, Scenario scenario) {
   long windowNs(Stage stage, long ratePerSecond) {
     long blockNs = Math.clamp(budgetNs / WINDOWS_PER_BUDGET, MIN_WINDOW_NS, MAX_WINDOW_NS);
     long usualNs = stage == Stage.VERIFICATION ? blockNs : Math.max(MIN_WINDOW_NS, blockNs / 2);
-    long values = Math.max(Quantile.P99.minCount(), requirement.bounds().minCount());
+    long values = Math.max(Statistic.P99.minCount(), requirement.bounds().minCount());
     long neededNs =
         (long) (1e9 * (values + DEVIATIONS * Math.sqrt((double) values)) / ratePerSecond);
     boolean asked = requirement.ratePerSecond().isPresent();

@@ -38,22 +38,25 @@ public record Slo(List<Term> terms) {
           "h",
           3_600_000_000_000L);
 
-  /** The statistic of a latency distribution that a term bounds. */
+  /** A statistic of a latency distribution that is reported, and that a term can bound. */
   public enum Statistic {
-    P50("p50", Quantile.P50, Metric.RESPONSE_P50_NS),
-    P90("p90", Quantile.P90, Metric.RESPONSE_P90_NS),
-    P95("p95", Quantile.P95, Metric.RESPONSE_P95_NS),
-    P99("p99", Quantile.P99, Metric.RESPONSE_P99_NS),
-    P999("p99.9", Quantile.P999, Metric.RESPONSE_P999_NS),
-    MAX("max", null, Metric.RESPONSE_MAX_NS);
+    P50("p50", 500, Metric.RESPONSE_P50_NS),
+    P90("p90", 900, Metric.RESPONSE_P90_NS),
+    P95("p95", 950, Metric.RESPONSE_P95_NS),
+    P99("p99", 990, Metric.RESPONSE_P99_NS),
+    P999("p99.9", 999, Metric.RESPONSE_P999_NS),
+    MAX("max", 1000, Metric.RESPONSE_MAX_NS);
+
+    /** With fewer values beyond it, a quantile is dominated by chance. */
+    public static final int MIN_EXCEEDANCES = 10;
 
     private final String label;
-    private final Quantile quantile; // null for the maximum
+    private final int perMille;
     private final Metric metric;
 
-    Statistic(String label, Quantile quantile, Metric metric) {
+    Statistic(String label, int perMille, Metric metric) {
       this.label = label;
-      this.quantile = quantile;
+      this.perMille = perMille;
       this.metric = metric;
     }
 
@@ -68,11 +71,16 @@ public record Slo(List<Term> terms) {
 
     /** Returns the share of all values that are at most this statistic, such as 0.99. */
     public double share() {
-      return quantile == null ? 1 : 1 - (double) Quantile.MIN_EXCEEDANCES / quantile.minCount();
+      return this == MAX ? 1 : 1 - (double) MIN_EXCEEDANCES / minCount();
     }
 
+    public double percentile() {
+      return perMille / 10.0;
+    }
+
+    /** Returns the minimum sample size for reporting this statistic. */
     public long minCount() {
-      return quantile == null ? 1 : quantile.minCount();
+      return this == MAX ? 1 : MIN_EXCEEDANCES * 1000L / (1000 - perMille);
     }
 
     /**

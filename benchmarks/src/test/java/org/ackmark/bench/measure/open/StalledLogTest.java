@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import org.ackmark.bench.measure.Shard;
-import org.ackmark.results.model.Quantile;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.results.model.ThreadKind;
 import org.ackmark.results.store.latency.LatencyHistogram;
 import org.ackmark.results.store.latency.Timing;
@@ -88,13 +88,13 @@ class StalledLogTest {
     LatencyHistogram closed = flight.take(Timing.SERVICE);
     assertTrue(closed.count() > 9_000, "records");
     assertEquals(1, slower(closed, 2 * MS));
-    assertEquals(1.0, closed.quantileNs(Quantile.P99).getAsLong() / (double) MS, 0.1);
+    assertEquals(1.0, closed.quantileNs(Statistic.P99).getAsLong() / (double) MS, 0.1);
 
     load(
         new FakeLog(ticker, SERVICE_NS).stallingAppendAt(ticker.nowNs() + STALL_AT_NS, STALL_NS),
         arrival,
         100_000);
-    double p99Ms = response.quantileNs(Quantile.P99).getAsLong() / (double) MS;
+    double p99Ms = response.quantileNs(Statistic.P99).getAsLong() / (double) MS;
     assertEquals(400, p99Ms, 20); // 1 % of 100,000 records are the slowest 1,000 of 5,000
   }
 

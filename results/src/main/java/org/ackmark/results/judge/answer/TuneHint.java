@@ -11,9 +11,9 @@ import org.ackmark.results.judge.crash.MeasuredLoad;
 import org.ackmark.results.judge.tradeoff.Tradeoff;
 import org.ackmark.results.model.Links;
 import org.ackmark.results.model.Point;
-import org.ackmark.results.model.Quantile;
 import org.ackmark.results.model.Replication;
 import org.ackmark.results.model.Run;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.results.model.TypedCommand;
 import org.ackmark.results.model.Zoning;
 import org.ackmark.results.text.Shell;
@@ -83,7 +83,7 @@ final class TuneHint {
    * At a low rate, the commits for a p99 in each of ten load tests don't fit into the default time.
    */
   private static String time(long perSecond, int quorums) {
-    long minutes = 5L * (quorums + 2) * Quantile.P99.minCount() * 3 / 2 / perSecond / 60;
+    long minutes = 5L * (quorums + 2) * Statistic.P99.minCount() * 3 / 2 / perSecond / 60;
     return minutes < 2 ? "" : " --time " + (5 + minutes) + "m";
   }
 

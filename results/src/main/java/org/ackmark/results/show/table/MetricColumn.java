@@ -9,8 +9,8 @@ import org.ackmark.results.judge.summary.Summary;
 import org.ackmark.results.judge.summary.Throughput;
 import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.Metric;
-import org.ackmark.results.model.Quantile;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.results.text.Columns;
 
 /** The column of a metric that has a heading, for the terminal, the report and their legends. */
@@ -77,11 +77,11 @@ public record MetricColumn(Metric metric) {
     return switch (metric) {
       case COMMITS_PER_SECOND -> "this workload is not measured in commits";
       case GETS_PER_SECOND, SCANS_PER_SECOND -> "this workload is not measured in reads";
-      case P50_NS -> tooFew(Quantile.P50, row);
-      case P99_NS -> tooFew(Quantile.P99, row);
+      case P50_NS -> tooFew(Statistic.P50, row);
+      case P99_NS -> tooFew(Statistic.P99, row);
       case CLIENT_P99_NS ->
-          row.latency().p99Ns() == null ? tooFew(Quantile.P99, row) : "it needs the histograms";
-      case P999_NS -> tooFew(Quantile.P999, row);
+          row.latency().p99Ns() == null ? tooFew(Statistic.P99, row) : "it needs the histograms";
+      case P999_NS -> tooFew(Statistic.P999, row);
       case SYNCS_PER_COMMIT -> "syncs were not counted";
       case EFFICIENCY ->
           row.point().guarantee().compareTo(Guarantee.PROCESS_CRASH) > 0
@@ -96,12 +96,14 @@ public record MetricColumn(Metric metric) {
     };
   }
 
-  private static String tooFew(Quantile quantile, Summary row) {
+  private static String tooFew(Statistic quantile, Summary row) {
     return row.latency().maxNs() == null
         ? "latency was not measured"
         : "%s needs %s commits, so that %s samples exceed it"
             .formatted(
-                quantile.label(), Quantities.number(quantile.minCount()), Quantile.MIN_EXCEEDANCES);
+                quantile.label(),
+                Quantities.number(quantile.minCount()),
+                Statistic.MIN_EXCEEDANCES);
   }
 
   private boolean known(Summary row) {

@@ -9,7 +9,7 @@ import org.HdrHistogram.AbstractHistogram;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 import org.ackmark.results.model.Latency;
-import org.ackmark.results.model.Quantile;
+import org.ackmark.results.model.Slo.Statistic;
 
 /**
  * A latency histogram that covers 1 ns to 1 hour with 3 significant digits. A longer latency is
@@ -85,9 +85,9 @@ public final class LatencyHistogram {
   }
 
   /**
-   * Returns a quantile; empty if fewer than {@link Quantile#MIN_EXCEEDANCES} values lie beyond it.
+   * Returns a quantile; empty if fewer than {@link Statistic#MIN_EXCEEDANCES} values lie beyond it.
    */
-  public OptionalLong quantileNs(Quantile quantile) {
+  public OptionalLong quantileNs(Statistic quantile) {
     return count() < quantile.minCount()
         ? OptionalLong.empty()
         : OptionalLong.of(histogram.getValueAtPercentile(quantile.percentile()));
@@ -98,12 +98,12 @@ public final class LatencyHistogram {
    * send at its mean pace, also while it waits. Returns null if there are too few values for a p99.
    */
   public Long clientP99Ns() {
-    return count() < Quantile.P99.minCount()
+    return count() < Statistic.P99.minCount()
         ? null
         : (Long)
             histogram
                 .copyCorrectedForCoordinatedOmission(Math.max(1, Math.round(histogram.getMean())))
-                .getValueAtPercentile(Quantile.P99.percentile());
+                .getValueAtPercentile(Statistic.P99.percentile());
   }
 
   /** Returns the value at a quantile from 0 to 1; 0 if the histogram is empty. */
@@ -116,11 +116,11 @@ public final class LatencyHistogram {
     return count() == 0
         ? Latency.none()
         : new Latency(
-            boxed(Quantile.P50),
-            boxed(Quantile.P90),
-            boxed(Quantile.P95),
-            boxed(Quantile.P99),
-            boxed(Quantile.P999),
+            boxed(Statistic.P50),
+            boxed(Statistic.P90),
+            boxed(Statistic.P95),
+            boxed(Statistic.P99),
+            boxed(Statistic.P999),
             maxNs(),
             missing());
   }
@@ -130,14 +130,14 @@ public final class LatencyHistogram {
   }
 
   /** Returns the quantile in ns, or null if there are too few samples for it. */
-  public Long boxed(Quantile quantile) {
+  public Long boxed(Statistic quantile) {
     OptionalLong value = quantileNs(quantile);
     return value.isPresent() ? value.getAsLong() : null;
   }
 
   private String missing() {
     String names =
-        Arrays.stream(Quantile.values())
+        Arrays.stream(Statistic.values())
             .filter(quantile -> count() < quantile.minCount())
             .map(q -> String.format(Locale.ROOT, "%s needs %,d", q.label(), q.minCount()))
             .collect(Collectors.joining(", "));

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.ackmark.results.model.Latency;
-import org.ackmark.results.model.Quantile;
+import org.ackmark.results.model.Slo.Statistic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +17,7 @@ class LatencyHistogramTest {
 
   @ParameterizedTest
   @CsvSource({"P50, 20", "P90, 100", "P95, 200", "P99, 1000", "P999, 10000"})
-  void shouldOmitAQuantileThatFewerThanTenValuesExceed(Quantile quantile, long least) {
+  void shouldOmitAQuantileThatFewerThanTenValuesExceed(Statistic quantile, long least) {
     histogram.record(1_000, least - 1);
     assertFalse(histogram.quantileNs(quantile).isPresent());
     histogram.record(1_000);

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import org.ackmark.results.model.Quantile;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.results.store.latency.LatencyHistogram;
 
 /**
  * The latency distribution of one benchmark configuration, as a list of quantiles. The list starts
  * at the median and extends into the tail. A quantile is included only if at least {@link
- * Quantile#MIN_EXCEEDANCES} samples lie above it. Immutable.
+ * Statistic#MIN_EXCEEDANCES} samples lie above it. Immutable.
  *
  * @param steps the quantiles, from the lowest latency to the highest
  */
@@ -28,7 +28,7 @@ public record Distribution(long count, long maxNs, List<Step> steps) {
 
   /** Returns the distribution of a histogram; empty if it has too few samples for two steps. */
   static Optional<Distribution> of(LatencyHistogram histogram) {
-    double furthest = (double) histogram.count() / Quantile.MIN_EXCEEDANCES;
+    double furthest = (double) histogram.count() / Statistic.MIN_EXCEEDANCES;
     List<Step> steps = new ArrayList<>();
     for (double oneIn = MEDIAN; oneIn <= furthest; oneIn = next(oneIn)) {
       steps.add(new Step(oneIn, Math.max(1, histogram.nsOfShare(1 - 1 / oneIn))));

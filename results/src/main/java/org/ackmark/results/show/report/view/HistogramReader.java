@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.ackmark.results.judge.summary.Summary;
 import org.ackmark.results.model.Observation;
-import org.ackmark.results.model.Quantile;
 import org.ackmark.results.model.ResultsException;
+import org.ackmark.results.model.Slo.Statistic;
 import org.ackmark.results.store.RunDirectory;
 import org.ackmark.results.store.latency.HistogramFiles;
 import org.ackmark.results.store.latency.LatencyHistogram;
@@ -120,7 +120,7 @@ final class HistogramReader {
         seconds(interval.startedAt(), interval.endedAt()),
         interval.histogram().count(),
         interval.histogram().maxNs(),
-        interval.histogram().boxed(Quantile.P99),
+        interval.histogram().boxed(Statistic.P99),
         classes(interval.histogram()));
   }
 
