@@ -28,7 +28,7 @@ final class Continuation {
   static CrashState of(RecordedRun run, RecoveryLane lane, SplittableRandom random)
       throws IOException {
     List<FlushEpoch> all = new ArrayList<>(FlushEpoch.of(run.trace()));
-    all.add(new FlushEpoch(run.trace(), run.trace().events().size() - 1));
+    all.add(FlushEpoch.last(run.trace()));
     boolean large = run.isLarge();
     List<FlushEpoch> epochs =
         large && run.rollCount() > 0

@@ -92,8 +92,7 @@ record ControlCrashes(PowerHarness harness, SplittableRandom random) {
 
   /** Returns the same run on a device that ignores flushes from the middle on. */
   private static RecordedRun lying(RecordedRun run) {
-    BlockTrace trace = run.trace().lyingFrom(run.trace().events().size() / 2);
-    return new RecordedRun(run.subject(), run.testedFs(), run.acks(), trace);
+    return run.withTrace(run.trace().lyingFrom(run.trace().events().size() / 2));
   }
 
   /**

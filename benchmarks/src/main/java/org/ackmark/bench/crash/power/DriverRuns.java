@@ -1,5 +1,6 @@
 package org.ackmark.bench.crash.power;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,7 @@ import org.ackmark.results.model.Phrases;
  * @param recorded the number of runs so far
  * @param continues whether the prepared files are those that a crash has left
  */
+@RecordBuilder
 record DriverRuns(
     RehearsedDriver rehearsed,
     PowerHarness harness,
@@ -48,7 +50,7 @@ record DriverRuns(
     Map<String, String> held,
     AtomicInteger recorded,
     boolean continues)
-    implements FaultedRuns, ShortRuns {
+    implements FaultedRuns, ShortRuns, DriverRunsBuilder.With {
   private static final int NAMED_FILES = 5;
   private static final long MIN_FREE_BYTES = 1 << 20;
   private static final String DISK_FULL = "No space left on device"; // the text of strerror(3)
@@ -80,14 +82,7 @@ record DriverRuns(
 
   @Override
   public DriverRuns withOperations(int operations) {
-    return new DriverRuns(
-        rehearsed.withOperations(operations),
-        harness,
-        prepared,
-        preparedFiles,
-        held,
-        recorded,
-        continues);
+    return withRehearsed(rehearsed.withOperations(operations));
   }
 
   @Override
@@ -98,14 +93,7 @@ record DriverRuns(
   /** Its first run has a neighbour, whose syncs expose a replacement. */
   @Override
   public DriverRuns mountedWith(String options) {
-    return new DriverRuns(
-        rehearsed,
-        harness,
-        prepared.mounted(options),
-        preparedFiles,
-        held,
-        new AtomicInteger(1),
-        continues);
+    return withPrepared(prepared.mounted(options)).withRecorded(new AtomicInteger(1));
   }
 
   /** A driver's check recovers the files first. A command must cope with them by itself. */

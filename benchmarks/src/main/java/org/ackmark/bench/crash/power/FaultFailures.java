@@ -38,11 +38,7 @@ final class FaultFailures implements DiskFaultTrial.Listener {
       return;
     }
     CrashableRun run = judged.run();
-    String label = run.log().variant();
-    String fileSystem = run.testedFs().type().text();
-    String name =
-        "%s-%s-%s-%s.gz"
-            .formatted(fault.label(), label.replaceAll("[^\\w.-]+", "-"), fileSystem, seen.size());
+    String name = SmallestFailures.name(fault, run, seen.size()) + ".gz";
     boolean reset = judged.state().cut() < run.trace().events().size() - 1;
     String when = reset ? "after a machine reset at the end of the stall" : "after remounting";
     String sentence = "%s; %s: %s".formatted(judged.story(), when, verdict.text());
@@ -55,9 +51,9 @@ final class FaultFailures implements DiskFaultTrial.Listener {
             .replaceFirst("^ackmark crash --class \\w+", "ackmark crash --class " + fault.label());
     notes.add(
         FailingStateBuilder.builder()
-            .variant(label)
+            .variant(run.log().variant())
             .crashClass(fault)
-            .fileSystem(fileSystem)
+            .fileSystem(run.testedFs().type().text())
             .found(sentence)
             .lsn(found.valid() ? found.lsn() + 1 : null)
             .position(when)

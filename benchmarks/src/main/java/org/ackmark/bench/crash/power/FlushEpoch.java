@@ -41,6 +41,11 @@ record FlushEpoch(BlockTrace trace, int from, int cut, List<Integer> pending) {
         .toList();
   }
 
+  /** Returns the epoch that the end of a trace cuts short. */
+  static FlushEpoch last(BlockTrace trace) {
+    return new FlushEpoch(trace, trace.events().size() - 1);
+  }
+
   /** Returns the crash that loses everything that may be lost. */
   CrashState dropped() {
     return state(Shape.DROPPED, pending);

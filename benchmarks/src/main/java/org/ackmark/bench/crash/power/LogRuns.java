@@ -148,12 +148,8 @@ final class LogRuns implements FaultedRuns {
   private RecordedRun underStore() throws IOException, InterruptedException {
     LogStart start = fresh(storeScript());
     if (storeRuns % 2 == 1) {
-      BlockTrace trace = lastOfStore.trace();
-      FlushEpoch end = new FlushEpoch(trace, trace.events().size() - 1);
-      start =
-          start
-              .after(lastOfStore, allowed.apply(end.states(random.nextLong()).getFirst()))
-              .orElse(start);
+      CrashState end = FlushEpoch.last(lastOfStore.trace()).states(random.nextLong()).getFirst();
+      start = start.after(lastOfStore, allowed.apply(end)).orElse(start);
     }
     lastOfStore = start.record(storeLoad(), Surroundings.QUIET);
     storeRuns++;

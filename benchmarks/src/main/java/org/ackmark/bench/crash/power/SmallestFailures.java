@@ -90,13 +90,7 @@ final class SmallestFailures {
     CrashState smallest = shrunk(run, state, lane, group);
     StateVerdict shown =
         broken(run, smallest, lane, group).orElse(verdict); // some states fail only sometimes
-    String name =
-        "%s-%s-%s-%s"
-            .formatted(
-                state.crashClass().label(),
-                run.log().variant().replaceAll("[^\\w.-]+", "-"),
-                run.testedFs().type().text(),
-                group == null ? kept.size() + 1 : group.number);
+    String name = name(state.crashClass(), run, group == null ? kept.size() + 1 : group.number);
     Files.createDirectories(folder);
     Path file = folder.resolve(name + ".gz");
     Diagnosis why = run.diagnoseOrSayWhyNot(smallest, shown, lane);
@@ -105,6 +99,12 @@ final class SmallestFailures {
     FailingState failing = failing(run, smallest, shown, replay).with(why);
     ofGroups.remove(group);
     add(failing, group);
+  }
+
+  /** Returns the name of a saved state, without an extension. */
+  static String name(CrashClass kind, CrashableRun run, int number) {
+    String log = run.log().variant().replaceAll("[^\\w.-]+", "-");
+    return "%s-%s-%s-%s".formatted(kind.label(), log, run.testedFs().type().text(), number);
   }
 
   private static String files(PagedImage state, RecoveryLane lane) throws IOException {

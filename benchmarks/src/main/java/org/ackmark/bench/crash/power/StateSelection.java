@@ -81,8 +81,8 @@ final class StateSelection {
       before = acknowledged;
     }
     List<CrashState> chosen = new ArrayList<>(spread(MAX_SUSPICIOUS, after));
-    CrashState last = new FlushEpoch(trace, trace.events().size() - 1).dropped();
-    chosen.add(new CrashState(CrashState.Shape.KEPT, last.from(), last.cut(), List.of()));
+    CrashState last = FlushEpoch.last(trace).dropped();
+    chosen.add(last.asKernelCrash());
     chosen.add(last);
     return chosen;
   }

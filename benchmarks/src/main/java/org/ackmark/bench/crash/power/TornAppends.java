@@ -25,6 +25,8 @@ record TornAppends(CrashableRun run, List<CrashState> states) {
   private static final int WANTED = 2;
   private static final int CANDIDATES = 6;
   private static final int MAX_OPERATIONS = 2_000;
+  private static final Writeback AFTER_EACH_WRITE =
+      (previous, _) -> previous.inside() && previous.effect() == Step.Effect.WRITE;
 
   /**
    * Records a run that is long enough to append across a few blocks. Empty if the subject does not
@@ -44,11 +46,11 @@ record TornAppends(CrashableRun run, List<CrashState> states) {
     int operations =
         Math.clamp(
             Math.ceilDiv((WANTED + 1) * BLOCK_BYTES * sampled, appendedBytes), 10, MAX_OPERATIONS);
-    SteppedRun stepped = runs.withOperations(operations).stepped(new AfterEachWrite());
+    SteppedRun stepped = runs.withOperations(operations).stepped(AFTER_EACH_WRITE);
     boolean endedEarly = !runs.ends() && stepped.run().acknowledged(System.nanoTime()) < operations;
     if (endedEarly && crossing(stepped.run()).isEmpty()) {
       // The subject or the machine is slow, and a run of more operations is given more time.
-      stepped = runs.withOperations(MAX_OPERATIONS).stepped(new AfterEachWrite());
+      stepped = runs.withOperations(MAX_OPERATIONS).stepped(AFTER_EACH_WRITE);
     }
     CrashableRun run = stepped.run();
     List<CrashState> torn = new ArrayList<>();
@@ -96,17 +98,5 @@ record TornAppends(CrashableRun run, List<CrashState> states) {
   private static boolean endsWithin(Path file, FileCall write) throws IOException {
     long keptBytes = Files.isRegularFile(file) ? Files.size(file) - write.offset() : 0;
     return keptBytes > 0 && keptBytes < write.length();
-  }
-
-  private static final class AfterEachWrite implements Writeback {
-    @Override
-    public boolean isDue(Step previous, Step next) {
-      return previous.inside() && previous.effect() == Step.Effect.WRITE;
-    }
-
-    @Override
-    public void sync(SyncProcess syncs, Step previous) throws IOException {
-      syncs.commitJournal();
-    }
   }
 }

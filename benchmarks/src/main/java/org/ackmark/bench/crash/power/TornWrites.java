@@ -39,8 +39,7 @@ final class TornWrites {
     for (int i = 0; i < TEARS && !changes.isEmpty(); i++) {
       states.add(changes.remove(random.nextInt(changes.size())).torn(i % 2 == 0));
     }
-    states.add(
-        new FlushEpoch(trace, trace.events().size() - 1).states(random.nextLong()).getFirst());
+    states.add(FlushEpoch.last(trace).states(random.nextLong()).getFirst());
     states.sort(Comparator.comparingInt(CrashState::cut));
     return states;
   }

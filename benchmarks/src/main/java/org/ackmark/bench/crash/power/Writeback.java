@@ -16,8 +16,10 @@ interface Writeback {
   /** Is shown each pair of consecutive steps, and returns whether to sync between them. */
   boolean isDue(Step previous, Step next);
 
-  /** Syncs after a step that is due. */
-  void sync(SyncProcess syncs, Step previous) throws IOException;
+  /** Syncs after a step that is due. By default, it commits the journal. */
+  default void sync(SyncProcess syncs, Step previous) throws IOException {
+    syncs.commitJournal();
+  }
 
   /** Commits the journal. It also finds the files for {@link OneFile}. */
   final class Journal implements Writeback {
@@ -41,11 +43,6 @@ interface Writeback {
       boolean change = previous.inside() && !next.continues(previous);
       required += change ? 1 : 0;
       return sample.takes(previous, next) || (change && required <= maxRequired);
-    }
-
-    @Override
-    public void sync(SyncProcess syncs, Step previous) throws IOException {
-      syncs.commitJournal();
     }
 
     /** Returns the number of commits that it takes to leave out no change. */
