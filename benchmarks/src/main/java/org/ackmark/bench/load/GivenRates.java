@@ -15,12 +15,8 @@ final class GivenRates implements Rates {
   private final Map<Long, Boolean> alwaysPassed = new HashMap<>();
   private long rate;
 
-  private GivenRates(List<Long> rates) {
+  GivenRates(List<Long> rates) {
     this.rates = rates.iterator();
-  }
-
-  static GivenRates of(List<Long> rates) {
-    return new GivenRates(rates);
   }
 
   @Override

@@ -162,14 +162,14 @@ public record LoadPlan(
       return new Search(capacityPerSecond);
     }
     if (!compares()) {
-      return GivenRates.of(
+      return new GivenRates(
           Collections.nCopies(blocks, ratesPerSecond).stream().flatMap(List::stream).toList());
     }
     List<Long> compared =
         needsCapacity()
             ? List.of(roundedRate(capacityPerSecond * COMPARED_PERCENT / 100.0))
             : ratesPerSecond;
-    return GivenRates.of(
+    return new GivenRates(
         compared.stream()
             .flatMap(rate -> Collections.nCopies(SeparateDisk.MIN_BLOCKS, rate).stream())
             .toList());

@@ -118,7 +118,7 @@ class SearchTest {
   @ParameterizedTest
   @CsvSource({"true, false, 3", "false, true, 3", "true, true, 5"})
   void shouldNotLetAPassOutvoteAMissAtTheSameRate(boolean first, boolean second, long found) {
-    GivenRates given = GivenRates.of(List.of(3L, 5L, 5L));
+    GivenRates given = new GivenRates(List.of(3L, 5L, 5L));
     Iterator<Boolean> passes = List.of(true, first, second).iterator();
     tried(given, _ -> passes.next());
     assertEquals(OptionalLong.of(found), given.found());
@@ -126,7 +126,7 @@ class SearchTest {
 
   @Test
   void shouldTryEveryRateThatWasAskedFor() {
-    GivenRates given = GivenRates.of(List.of(5L, 3L, 9L));
+    GivenRates given = new GivenRates(List.of(5L, 3L, 9L));
     assertEquals(List.of(5L, 3L, 9L), tried(given, rate -> rate < 9));
     assertEquals(OptionalLong.of(5), given.found());
   }
