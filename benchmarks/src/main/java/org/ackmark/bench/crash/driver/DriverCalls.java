@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ObjLongConsumer;
 import org.ackmark.bench.crash.lab.HangTimer;
 import org.ackmark.bench.crash.lab.TooSlowException;
 import org.ackmark.bench.input.UsageException;
@@ -39,10 +38,10 @@ record DriverCalls(Driver driver, Path directory) {
     }
   }
 
-  /** Starts a run. The listener receives the lines of its standard output, and their times. */
-  DriverProcess start(List<String> call, CallGate gate, ObjLongConsumer<String> listener)
-      throws IOException {
-    return DriverProcess.start(asUser(call), driver.isolation(), gate, /* timed= */ true, listener);
+  /** Starts a run. The history receives the lines of its standard output, and their times. */
+  DriverProcess start(CallGate gate, OperationHistory history) throws IOException {
+    List<String> call = asUser(driver.protocol().run(directory));
+    return DriverProcess.start(call, driver.isolation(), gate, /* timed= */ true, history::add);
   }
 
   private List<String> asUser(List<String> call) {

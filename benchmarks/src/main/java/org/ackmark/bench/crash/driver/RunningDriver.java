@@ -32,8 +32,7 @@ final class RunningDriver implements AutoCloseable {
     this.protocol = driver.protocol();
     this.directory = directory;
     this.history = history;
-    this.process =
-        new DriverCalls(driver, directory).start(protocol.run(directory), gate, history::add);
+    this.process = new DriverCalls(driver, directory).start(gate, history);
     this.startNs = System.nanoTime();
   }
 

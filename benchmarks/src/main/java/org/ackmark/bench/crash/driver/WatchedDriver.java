@@ -24,13 +24,10 @@ public final class WatchedDriver implements RunningProgram, AutoCloseable {
   public WatchedDriver(
       RehearsedDriver rehearsed, Path directory, OperationHistory history, CallGate gate)
       throws IOException {
-    Driver driver = rehearsed.driver();
-    Protocol protocol = driver.protocol();
     this.directory = directory;
     this.history = history;
     this.length = rehearsed.length();
-    this.process =
-        new DriverCalls(driver, directory).start(protocol.run(directory), gate, history::add);
+    this.process = new DriverCalls(rehearsed.driver(), directory).start(gate, history);
   }
 
   @Override

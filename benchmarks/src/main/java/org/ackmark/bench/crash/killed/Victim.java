@@ -16,7 +16,6 @@ import org.ackmark.bench.crash.lab.Commit;
 import org.ackmark.bench.crash.lab.CrashWorkload;
 import org.ackmark.bench.crash.lab.RecordScript;
 import org.ackmark.bench.crash.lab.RecoveryFinding;
-import org.ackmark.bench.crash.lab.RecoveryFinding.ContentFault;
 import org.ackmark.bench.crash.lab.ScriptedLog;
 import org.ackmark.bench.crash.lab.SmallLog;
 import org.ackmark.bench.machine.StandardOutput;
@@ -122,9 +121,7 @@ final class Victim {
       if (disk != null) {
         disk.recovered();
       }
-      resume(
-          new RecoveryFinding(log.lastLsn(), ContentFault.NONE, "", recoveryNs),
-          script -> write(log, script));
+      resume(RecoveryFinding.valid(log.lastLsn(), recoveryNs), script -> write(log, script));
     }
 
     private void continueBare(Wal log, RecoveryFinding found) {

@@ -2,7 +2,6 @@ package org.ackmark.bench.crash.simulated;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -37,6 +36,7 @@ import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.sim.SimDisk;
 import org.ackmark.wal.store.LogOpener;
 import org.ackmark.wal.thread.Uninterrupted;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Runs the replicas of a {@link Subject} in this process, using the production code on simulated
@@ -212,11 +212,7 @@ final class SimulatedReplicas implements Closeable {
   /** Blocks until a replica has written what it has received. */
   void writeReceived(int number) {
     Wal log = logs.get(number);
-    try {
-      Uninterrupted.run(() -> log.await(log.appendedLsn(), Level.WRITTEN));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Uncheck.run(() -> Uninterrupted.run(() -> log.await(log.appendedLsn(), Level.WRITTEN)));
   }
 
   /** Drops a replica's messages from now on, also those on their way. Any thread may call it. */
