@@ -71,6 +71,11 @@ public final class Trial implements AutoCloseable {
     }
   }
 
+  /** Returns whether this JVM has run a trial of this kind before. */
+  public static boolean hasRun(Assignment assignment, Load.Kind kind) {
+    return Warmer.commits(assignment, kind).get() > 0;
+  }
+
   /** Returns whether this is the first trial of its kind in this JVM. */
   public boolean isCold() {
     return warmer.isCold();

@@ -62,15 +62,21 @@ final class Warmer {
     this.opener = opener;
     this.kind = kind;
     this.watchdog = watchdog;
+    this.commits = commits(assignment, kind);
+    this.cold = commits.get() == 0;
+    this.maxNs = rules.warmUp().maxNs(log, cold);
+  }
+
+  /** Returns the counter of the operations that have run the same code in this JVM. */
+  static AtomicLong commits(Assignment assignment, Load.Kind kind) {
+    LogSpec log = assignment.log().spec();
     // Rehearsed logs and loads share their JVM, and nearly all their code.
     List<Object> code =
         List.of(
-            rules.rehearsed() ? "" : log.name() + " " + kind.name(),
+            assignment.rules().rehearsed() ? "" : log.name() + " " + kind.name(),
             log.replication().map(Replication::protocol),
             log.replicas() > 1);
-    this.commits = COMMITS.computeIfAbsent(code, _ -> new AtomicLong());
-    this.cold = commits.get() == 0;
-    this.maxNs = rules.warmUp().maxNs(log, cold);
+    return COMMITS.computeIfAbsent(code, _ -> new AtomicLong());
   }
 
   /** Returns the warm log, with its load idle. */
