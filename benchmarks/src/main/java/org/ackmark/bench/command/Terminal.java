@@ -53,9 +53,8 @@ public record Terminal(PrintStream out, PrintStream err, List<String> words) {
 
   /** Wraps the text for a terminal. For another program it stays one line. */
   private void paragraph(String text) {
-    boolean wrapped = System.getenv("ACKMARK_ERR_IS_TERMINAL") != null; // set by the launcher
     String line = Wrapping.oneLine(text);
-    (wrapped ? Wrapping.lines(line, TerminalWidth.columns(), 2) : List.of(line))
+    (errIsTerminal() ? Wrapping.lines(line, TerminalWidth.columns(), 2) : List.of(line))
         .forEach(err::println);
   }
 
@@ -71,8 +70,14 @@ public record Terminal(PrintStream out, PrintStream err, List<String> words) {
             + sentence.substring(length - SHOWN_EACH_SIDE);
   }
 
+  /** Returns a new console, which gives plain lines unless a terminal can update them in place. */
   public RunConsole console() {
-    return new RunConsole(err, interactive());
+    boolean inPlace = interactive() && errIsTerminal() && !"dumb".equals(System.getenv("TERM"));
+    return new RunConsole(err, inPlace);
+  }
+
+  private static boolean errIsTerminal() {
+    return System.getenv("ACKMARK_ERR_IS_TERMINAL") != null; // set by the launcher
   }
 
   /** Replaces the last line, if the output goes to a terminal. An empty text clears it. */

@@ -4,7 +4,6 @@ import org.ackmark.results.text.Wrapping;
 
 /** Determines the line width for terminal output. */
 public final class TerminalWidth {
-  private static final int UNKNOWN = 80;
 
   /** With fewer columns no table fits, and longer lines are hard to read. */
   private static final int MIN_COLUMNS = 60;
@@ -19,9 +18,7 @@ public final class TerminalWidth {
   }
 
   static int of(String columns) {
-    return columns != null && columns.matches("[1-9][0-9]{0,4}")
-        ? Math.clamp(Integer.parseInt(columns), MIN_COLUMNS, MAX_COLUMNS)
-        : UNKNOWN;
+    return Math.clamp(TerminalSize.of(columns, null).columns(), MIN_COLUMNS, MAX_COLUMNS);
   }
 
   /** Returns whole lines, with the text wrapped to this width beside its beginning. */

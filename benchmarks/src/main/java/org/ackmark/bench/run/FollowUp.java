@@ -116,7 +116,7 @@ final class FollowUp {
         .toList();
   }
 
-  private static void awaitOwnCompiler() throws InterruptedException {
+  static void awaitOwnCompiler() throws InterruptedException {
     for (int poll = 0; poll < MAX_COMPILER_POLLS; poll++) {
       CompilerTime before = CompilerTime.ofThisJvm();
       TimeUnit.NANOSECONDS.sleep(COMPILER_POLL_NS);

@@ -191,17 +191,19 @@ sealed class RunSession implements Experiment permits CostAndLoss {
       recording.console().notes().println(clock.announcement(blocks.size()));
     }
     rehearsal = new Rehearsal(windows, floors, deadline);
-    if (!blocks.isEmpty()) { // before the clock of the progress line starts
-      for (PlannedObservation each : blocks.getFirst()) {
-        rehearsal.precede(each);
-      }
-    }
     ProgressLine progress =
         new ProgressLine(
                 recording.console(),
                 isSequential() ? 0 : observationsLeft(blocks),
                 blocks.size() * clock.plannedBlockNs())
+            .precededBy(plan.reuse().rehearsalNs())
             .followedBy(clock.afterBlocksNs());
+    if (!blocks.isEmpty()) {
+      for (PlannedObservation each : blocks.getFirst()) {
+        rehearsal.precede(each);
+      }
+    }
+    progress.restartClock();
     measure(
         blocks,
         Math.max(plan.profile().blocks(), 1 + agenda.lastNumber()),
@@ -288,6 +290,9 @@ sealed class RunSession implements Experiment permits CostAndLoss {
       Floors after = recording.probe(probe, number + 1);
       record.end(after);
       record.begin(after);
+      if (i + 1 < blocks.size()) {
+        ProvisionalTable.show(plan, recording, observations());
+      }
       progress.endBlock("block " + (number + 1) + (isSequential() ? "" : " of " + last));
       if (i == 0 && blocks.size() > 1 && clock.allowsBlock(1)) {
         var measured =

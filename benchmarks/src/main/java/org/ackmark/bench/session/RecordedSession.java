@@ -271,6 +271,8 @@ public final class RecordedSession {
           RunStatus.INTERRUPTED,
           "stopped by Ctrl-C or a signal; continue with --resume",
           Instant.now());
+    } finally {
+      console.end();
     }
   }
 

@@ -65,6 +65,14 @@ public record ResultTable(List<Tradeoffs> tradeoffs, Optional<Sweep> sweep, bool
     return text;
   }
 
+  /** Returns only the tables, for a run that is still measuring. */
+  public Document provisional() {
+    Document text = new Document();
+    sections(work -> work.without(Replication.PLACEMENT))
+        .forEach(section -> text.fitted(section::provisional));
+    return text;
+  }
+
   /** Returns all columns, without the hosts and notes for which a page has other sections. */
   public Document figures() {
     Document text = new Document();

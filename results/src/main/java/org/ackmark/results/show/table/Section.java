@@ -63,6 +63,18 @@ final class Section {
     return text.apart(brief ? TableNotes.brief(summaries) : TableNotes.full(summaries));
   }
 
+  /** Returns the table without its notes; empty if no row has been measured. */
+  Document provisional(Room room) {
+    if (rows.isEmpty()) {
+      return new Document();
+    }
+    Columns<Tradeoff> main = layout.narrowed(arranged(columns.main()));
+    Document text = new Document().heading(title).table(main.without(beyond(main, room)));
+    return main.rows().stream().allMatch(row -> row.mark().isEmpty())
+        ? text
+        : text.faint("A marked row is not reliable so far.");
+  }
+
   /** Makes room for the columns that would otherwise be lost, by saying the same in less width. */
   private Columns<Tradeoff> narrowed(Columns<Tradeoff> table, Room room) {
     Columns<Tradeoff> fewer =
