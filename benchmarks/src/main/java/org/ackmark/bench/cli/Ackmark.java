@@ -48,7 +48,7 @@ import picocli.CommandLine.ParseResult;
     versionProvider = Ackmark.Version.class,
     footer = {
       "",
-      "Example: ackmark run tradeoffs --dir /mnt/disk/ackmark-data",
+      "Example: ackmark run --dir /mnt/disk/ackmark-data",
       "",
       "Exit codes:",
       "    0  ok",

@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "",
-      "Example: ackmark run tradeoffs",
+      "Example: ackmark run",
       "         ackmark run quick --dir /mnt/disk/ackmark-data --variant group",
       "         ackmark run --variant sync,group --writers 1,4,16,64",
       "         ackmark run --variant group -p group.maxDelay=0s,200us,1ms",
@@ -60,7 +60,11 @@ import picocli.CommandLine.Spec;
     })
 public class RunCommand extends RunOptions {
   public static final String NAME = "run";
-  static final String DEFAULT_PROFILE = "quick";
+  static final String DEFAULT_PROFILE = "tradeoffs";
+
+  /** The options that choose rows start from this profile, which measures the bare log. */
+  static final String ROWS_PROFILE = "quick";
+
   static final String SWEEP_PROFILE = "sweep";
 
   private final String defaultProfile;

@@ -38,13 +38,13 @@ abstract class RunOptions extends RecordingCommand {
       arity = "0..1",
       paramLabel = "PROFILE",
       description =
-          "What to measure, such as tradeoffs, quick or gate. The other built-in profiles are"
-              + " smoke, sweep, background, peers, stores, quorum, quorum-peers, quorum-ratis,"
-              + " quorum-faults, quorum-hedging, quorum-zones, standard, full and quorum-full; see"
-              + " benchmarks/docs/measuring.md. A YAML file works too (default: quick; sweep if an"
-              + " option lists several values; background with --background; quorum-zones with"
-              + " --zones; quorum-faults with --fault but no --processes; quorum-ratis with"
-              + " --engine).")
+          "What to measure (default: tradeoffs). Options that choose rows, such as --variant,"
+              + " --writers or --quorum, start from quick, the bare log, instead; or from sweep if"
+              + " one lists several values, background with --background, quorum-zones with"
+              + " --zones, quorum-faults with --fault but no --processes, and quorum-ratis with"
+              + " --engine. The other built-in profiles are gate, smoke, peers, stores, quorum,"
+              + " quorum-peers, quorum-hedging, standard, full and quorum-full; see"
+              + " benchmarks/docs/measuring.md. A YAML file works too.")
   String profile;
 
   @Option(
@@ -114,26 +114,39 @@ abstract class RunOptions extends RecordingCommand {
   }
 
   String profileOr(String defaultProfile) {
-    boolean beside =
-        parameters.background.io().isPresent() && defaultProfile.equals(RunCommand.DEFAULT_PROFILE);
     if (profile != null) {
       return profile;
     }
     return replication
         .profile()
-        .orElseGet(() ->
-            beside
-                ? "background"
-                : defaultProfile.equals(RunCommand.DEFAULT_PROFILE) && sweeps()
-                    ? RunCommand.SWEEP_PROFILE
-                    : defaultProfile);
+        .orElseGet(
+            () -> defaultProfile.equals(RunCommand.DEFAULT_PROFILE) ? implied() : defaultProfile);
+  }
+
+  private String implied() {
+    if (parameters.background.io().isPresent()) {
+      return "background";
+    }
+    if (!choosesRows()) {
+      return RunCommand.DEFAULT_PROFILE;
+    }
+    return sweeps() ? RunCommand.SWEEP_PROFILE : RunCommand.ROWS_PROFILE;
+  }
+
+  /** Returns whether an option says what to measure, and not only where or for how long. */
+  private boolean choosesRows() {
+    return typed()
+            .first("--variant", "--log", "--log-path", "--tuned", "--against", "--handicap")
+            .isPresent()
+        || overrides(RunCommand.ROWS_PROFILE).stream()
+            .anyMatch(it -> !it.key().matches("blocks|seed|powerCuts|observation\\..*"));
   }
 
   /** Compared builds can't share the JVM on which the profile for sweeps relies. */
   private boolean sweeps() {
     return against == null
         && handicaps.isEmpty()
-        && overrides(RunCommand.DEFAULT_PROFILE).stream()
+        && overrides(RunCommand.ROWS_PROFILE).stream()
             .anyMatch(it ->
                 it.texts().size() > 1
                     && it.typed().contains(",")

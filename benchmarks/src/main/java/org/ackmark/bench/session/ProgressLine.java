@@ -44,7 +44,7 @@ public final class ProgressLine {
     createdNs = clockNs.getAsLong();
     startNs = createdNs;
     lastEndNs = createdNs;
-    console.showBar(this::bar);
+    console.showBar(style -> bar(style) + style.printable(lastResult));
   }
 
   /** Corrects the number of observations that are still to come. */
@@ -72,25 +72,25 @@ public final class ProgressLine {
   }
 
   public void begin(String title) {
-    console.overwrite(title + lastResult);
+    console.overwrite(title);
   }
 
   public void end(String title, String found) {
     count(found);
     String head = total < done ? "[" + done + "]" : "[" + done + "/" + total + "] " + left() + " |";
-    console.progress(title + lastResult, head + " " + title + lastResult);
+    console.progress(title, head + " " + title + " | " + found);
   }
 
   /** Like {@link #end}, but only a terminal shows it. */
   public void endWithinBlock(String title, String found) {
     count(found);
-    console.overwrite(title + lastResult);
+    console.overwrite(title);
   }
 
   private void count(String found) {
     done++;
     lastEndNs = clockNs.getAsLong();
-    lastResult = " | " + found;
+    lastResult = " | last: " + found;
   }
 
   public void endBlock(String title) {

@@ -79,6 +79,19 @@ class QuotedOutputTest {
   }
 
   @Test
+  void shouldNotBuryTheFirstTableAndItsAdviceInMoreThanFortyLines() {
+    String run = RECORDED.resolve("store-tradeoffs").toString();
+    int whereItIs = 2; // the run itself adds the lines "Results:" and "Report:"
+    List<String> brief = Invocation.of("export", run, "--format", "text").out().lines().toList();
+    String verbose = Invocation.of("export", run, "--format", "text", "--verbose").out();
+
+    assertTrue(brief.size() + whereItIs <= 40, String.join("\n", brief));
+    assertTrue(brief.stream().allMatch(line -> line.length() <= 80), String.join("\n", brief));
+    assertTrue(find(run, brief, 0, "ackmark tune") < find(run, brief, 0, "0 (loss):"));
+    assertTrue(verbose.lines().count() > 40 && verbose.contains("log: sync = "), verbose);
+  }
+
+  @Test
   void shouldNoticeAChangedWordOrAMissingLine() throws IOException {
     String readme = Files.readString(Path.of("../README.md"));
     String changed = renewed(readme).replace("unbounded", "none");

@@ -41,6 +41,7 @@ class InterruptedRunIT {
       String said = Program.rest(run);
       assertEquals(ExitCode.INTERRUPTED.code(), run.waitFor());
       assertTrue(said.contains("Interrupted; results so far: " + out), said);
+      assertTrue(said.contains("commits/s"), said);
       assertTrue(said.contains(" --resume " + Shell.word(out) + " --dir "), said);
       assertTrue(said.endsWith("Report: " + out.resolve("report.html")), said);
       String report = Files.readString(out.resolve("report.html"));

@@ -2,6 +2,7 @@ package org.ackmark.bench.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -68,6 +69,28 @@ class PlanTextTest {
     double share =
         plan(options + " --time " + minutes + "m").path("timeNs").asDouble() / minutes / 60e9;
     assertTrue(share > 0.6 && share <= 1, "share=" + share);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--allow-busy                           | tradeoffs",
+        "--time 10m --seed 1                    | tradeoffs",
+        "-p blocks=3 -p observation.time=1s     | tradeoffs",
+        "--variant sync,group -p blocks=3       | quick",
+        "-p variants=group                      | quick",
+        "-p async.interval=5ms                  | quick",
+        "--writers 8                            | quick",
+        "--quorum 3                             | quick",
+        "--handicap slow:syncDelay=1ms          | quick",
+        "--writers 1,8                          | sweep"
+      })
+  void shouldLeaveTheFirstTableOnlyForAnOptionThatChoosesRows(String options, String profile)
+      throws IOException {
+    String seeded = options.contains("--seed") ? options : options + " --seed 1";
+    assertEquals(plan(profile + " " + seeded), plan(seeded));
+    assertNotEquals(plan("gate " + seeded), plan(seeded));
   }
 
   @Test

@@ -64,8 +64,8 @@ class RunConsoleTest {
 
     assertEquals(
         List.of(
-            "[######------------------] ~1m30s left",
-            "group | 5 us",
+            "[######------------------] ~1m30s left | last: 5 us",
+            "group",
             "",
             "new" + " ".repeat(63) + "0 us"),
         screen.lines());
@@ -152,6 +152,6 @@ class RunConsoleTest {
   private String barAt(long second, ProgressLine progress, Screen screen) {
     clockNs.set(second * SECOND_NS);
     progress.pause("waiting");
-    return screen.lines().getFirst();
+    return screen.lines().getFirst().replaceFirst(" [|] last: .*", "");
   }
 }

@@ -184,6 +184,17 @@ public final class Columns<R> {
     return rest;
   }
 
+  /** Returns a copy in which a column has another heading, and no banner. */
+  public Columns<R> renamed(String name, String above, String head) {
+    return with(
+        columns.stream()
+            .map(it ->
+                it.name().equals(name)
+                    ? new Column<>(above, head, it.kind, it.cell, it.value, "")
+                    : it)
+            .toList());
+  }
+
   private Columns<R> with(List<Column<R>> some) {
     Columns<R> copy =
         of(rows).marked(mark).toned(tone).grouped(group, groupTitle).preceded(lineAbove);

@@ -129,9 +129,7 @@ record Choice(Tradeoff taken, List<Tradeoff> equal, List<Tradeoff> tooNoisy) {
     List<String> phrases = new ArrayList<>();
     for (Tradeoff rival : rivals.distinct().toList()) {
       PairedRatio ratio = rival.nearestRatioTo(taken);
-      phrases.add(
-          "%s, which had %s its throughput (%s)"
-              .formatted(rival.title(), ratio.times(), ratio.uncertainty()));
+      phrases.add("%s (%s, %s)".formatted(rival.title(), ratio.times(), ratio.uncertainty()));
     }
     return phrases.isEmpty()
         ? Optional.empty()

@@ -15,7 +15,7 @@ public final class RatioCause {
     List<String> shared =
         replicated.stream().map(Tradeoff::sharing).flatMap(Optional::stream).distinct().toList();
     if (!shared.isEmpty()) {
-      return "; the replicas share %s, which limits them, so measure separate hosts with --ssh"
+      return "; the replicas are limited by sharing %s, so try separate hosts (--ssh)"
           .formatted(String.join(" and ", shared));
     }
     return replicated.stream()

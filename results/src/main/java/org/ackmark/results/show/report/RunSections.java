@@ -103,10 +103,16 @@ public record RunSections(
     if (!run.claimsFigures()) {
       return WorkingVariants.document(observations);
     }
-    Document text = new Document();
-    Stream.of(Topic.values()).forEach(topic -> text.apart(section(topic, verbose)));
+    Document text =
+        Stream.of(Topic.values())
+            .map(topic -> section(topic, verbose))
+            .filter(section -> !section.isEmpty())
+            .reduce(Document::apart)
+            .orElseGet(Document::new);
     if (!verbose && isRace()) {
       text.faint("For the results of all logs and workloads, see the report or use --verbose.");
+    } else if (!isOffered() && run.arms() == null) { // compared builds end with their verdict
+      text.apart(new ResultTable(tradeoffs, sweep(), !verbose).key());
     }
     // The answer of a load test comes first, and has the line below it.
     return machine

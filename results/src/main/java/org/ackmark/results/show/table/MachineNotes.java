@@ -38,7 +38,10 @@ public final class MachineNotes {
    */
   public static List<String> of(List<Tradeoff> rows, boolean verbose) {
     List<String> notes = new ArrayList<>();
-    if (rows.stream().anyMatch(row -> Replication.sharingMachine(row.point()) > 1)) {
+    // If sharing limits a row, its cell and the sentence of its ratio say so.
+    if (rows.stream()
+        .filter(row -> verbose || row.sharing().isEmpty())
+        .anyMatch(row -> Replication.sharingMachine(row.point()) > 1)) {
       notes.add("Replicas share this machine; on other hosts (--ssh) their ratios will differ.");
     }
     List<String> falls =

@@ -49,12 +49,14 @@ public record ResultTable(List<Tradeoffs> tradeoffs, Optional<Sweep> sweep, bool
   }
 
   public Document document() {
-    Document text = new Document();
     if (tradeoffs.isEmpty()) {
-      return text.paragraph("No observations.");
+      return new Document().paragraph("No observations.");
     }
-    sections(work -> work.without(Replication.PLACEMENT))
-        .forEach(section -> text.space().fitted(section::document));
+    Document text =
+        sections(work -> work.without(Replication.PLACEMENT))
+            .map(section -> new Document().fitted(section::document))
+            .reduce(Document::apart)
+            .orElseThrow();
     if (!isBrief) {
       List<Tradeoff> rows = tradeoffs.stream().flatMap(it -> it.rows().stream()).toList();
       DiskSpread.of(rows.stream().flatMap(row -> row.observations().stream()).toList())
@@ -63,6 +65,17 @@ public record ResultTable(List<Tradeoffs> tradeoffs, Optional<Sweep> sweep, bool
       legend(rows).forEach((term, meaning) -> text.define(Tone.FAINT, term, TERM_WIDTH, meaning));
     }
     return text;
+  }
+
+  /** Returns what a brief table can't say itself, to follow the advice; empty for any other. */
+  public Document key() {
+    if (!isBrief || tradeoffs.isEmpty()) {
+      return new Document();
+    }
+    List<Tradeoff> rows =
+        sections(work -> work).flatMap(it -> it.rowsWithFailures().stream()).toList();
+    return new Document(2)
+        .faint(Phrases.joined(" ", TableKey.failureEffects(rows), "The report has a legend."));
   }
 
   /** Returns only the tables, for a run that is still measuring. */

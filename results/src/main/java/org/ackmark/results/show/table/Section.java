@@ -45,7 +45,7 @@ final class Section {
     Document text = new Document().heading(heading());
     if (!rows.isEmpty()) {
       Columns<Tradeoff> main = narrowed(arranged(columns.main()), room);
-      Columns<Tradeoff> shown = main.without(beyond(main, room));
+      Columns<Tradeoff> shown = withoutBanner(main.without(beyond(main, room)), room);
       text.add(explained(shown)).add(Footnotes.noRoom(lost(main, room)));
       if (!brief && !lacking(shown).isEmpty()) {
         int names = columns.details(List.of()).heads().size();
@@ -75,11 +75,24 @@ final class Section {
         : text.faint("A marked row is not reliable so far.");
   }
 
+  /** Returns the rows whose cells say how many machines may fail. */
+  List<Tradeoff> rowsWithFailures() {
+    return !rows.isEmpty() && columns.main().heads().contains("machines may fail")
+        ? rows
+        : List.of();
+  }
+
   /** Makes room for the columns that would otherwise be lost, by saying the same in less width. */
   private Columns<Tradeoff> narrowed(Columns<Tradeoff> table, Room room) {
     Columns<Tradeoff> fewer =
         room.fits(table) || !losesNothingInCrash() ? table : table.without(List.of(CRASH));
     return lost(fewer, room).isEmpty() ? fewer : layout.narrowed(fewer);
+  }
+
+  /** A single column of losses needs no line of its own for its heading, if there is room. */
+  private static Columns<Tradeoff> withoutBanner(Columns<Tradeoff> table, Room room) {
+    Columns<Tradeoff> lower = table.renamed("power loss", "lost in", "power loss");
+    return table.heads().contains(CRASH) || !room.fits(lower) ? table : lower;
   }
 
   private List<String> beyond(Columns<Tradeoff> table, Room room) {
@@ -122,11 +135,8 @@ final class Section {
   }
 
   private String heading() {
-    String blocks =
-        rows.isEmpty()
-            ? "no valid block"
-            : TableKey.isPut(rows.getFirst()) ? "" : TableKey.used(rows, "block");
-    return Phrases.joined(" · ", title, blocks);
+    return Phrases.joined(
+        " · ", title, rows.isEmpty() ? "no valid block" : TableKey.used(rows, "block"));
   }
 
   private Columns<Tradeoff> arranged(Columns<Tradeoff> table) {
@@ -144,17 +154,21 @@ final class Section {
   /** Returns a table with what a reader must know to read the cells rightly. */
   private Document explained(Columns<Tradeoff> table) {
     Document text = new Document(2).table(table);
-    TableKey.lines(rows, table.heads(), layout).forEach(text::faint);
+    if (!brief) {
+      TableKey.lines(rows, table.heads(), layout).forEach(text::faint);
+      TableKey.limits(rows).ifPresent(text::faint);
+    } else if (table.heads().contains("before fault")) { // no row has 1×, so the ratio needs words
+      layout.ratioKey().ifPresent(text::faint);
+    }
     if (!table.heads().contains(CRASH) && losesNothingInCrash()) {
       text.faint("If only the processes crash, no row loses anything.");
     }
-    TableKey.limits(rows).ifPresent(text::faint);
     if (rows.stream().anyMatch(row -> row.loses().broken())) {
       text.faint(Mark.BROKEN.note("struck out: the log loses more than it promises."));
     }
     text.add(footnotes.of(table));
     if (table.heads().contains(LimitNotes.HEAD)) {
-      text.add(LimitNotes.document(rows));
+      text.add(brief ? LimitNotes.evidence(rows) : LimitNotes.document(rows));
     }
     MachineNotes.of(rows, !brief).forEach(text::faint);
     FaultNotes.of(rows).forEach(text::faint);

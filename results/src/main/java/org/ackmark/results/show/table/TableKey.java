@@ -53,8 +53,8 @@ public final class TableKey {
     if (heads.contains(Tail.CLIENT.words())) {
       lines.add("client p99: corrected for coordinated omission, so that stalls count.");
     }
-    if (puts && heads.contains("power loss")) {
-      lines.add("puts lost: the most acknowledged puts lost if all replicas fail at once.");
+    if (puts && heads.stream().anyMatch(head -> head.endsWith("power loss"))) {
+      lines.add("loss: the most acknowledged puts lost if all replicas fail at once.");
     }
     if (heads.contains("machines may fail")) {
       lines.add(

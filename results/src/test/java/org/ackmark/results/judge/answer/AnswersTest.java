@@ -78,8 +78,7 @@ class AnswersTest {
   void shouldNotTellApartLogsThatEachWinABlock() {
     blocks("sync", 1, 4_000, 6_000);
     blocks("group", 1, 4_500, 4_700);
-    assertTrue(
-        text().contains("Too few measurements to tell sync from group, which had 0.94×"), text());
+    assertTrue(text().contains("Too few measurements to tell sync from group (0.94×"), text());
   }
 
   @Test

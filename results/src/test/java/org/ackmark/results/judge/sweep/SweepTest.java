@@ -388,7 +388,8 @@ class SweepTest {
                           busy + spare)));
           return used.withLimit(Bottleneck.of(used));
         });
-    assertEquals(suggests, text("").contains("--shards 1,"), text(""));
+    String verbose = sections("").document(true).render(TableStyle.plain()).replaceAll("\\s+", " ");
+    assertEquals(suggests, verbose.contains("--shards 1,"), verbose);
   }
 
   @ParameterizedTest

@@ -155,9 +155,8 @@ public final class StoreRun {
   /** Returns table and advice in 80 columns. */
   public String text() {
     TableStyle style = TableStyle.plain().withWidth(80);
-    return new ResultTable(tradeoffs(), true)
-        .document()
-        .apart(answers().document(false))
+    ResultTable table = new ResultTable(tradeoffs(), true);
+    return table.document().apart(answers().document(false)).apart(table.key())
         .render(style);
   }
 }

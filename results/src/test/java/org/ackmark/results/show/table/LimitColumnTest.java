@@ -14,6 +14,7 @@ import org.ackmark.results.model.Limit.Cause;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Replication;
 import org.ackmark.results.model.Samples;
+import org.ackmark.results.text.TableStyle;
 import org.junit.jupiter.api.Test;
 
 /** What the first table says about its limits, its stalls and its machine. */
@@ -39,18 +40,17 @@ class LimitColumnTest {
       assertFalse(text.contains("No room"), text);
       assertEquals(
           12, text.lines().filter(it -> it.matches(".*× +" + limit.cell() + " .*")).count(), text);
-      assertTrue(text.contains("2 of 3") && text.contains("puts lost in"), text);
+      assertTrue(text.contains("2 of 3") && text.contains("lost in"), text);
       assertTrue(text.contains("process") && text.contains("crash"), text);
     }
   }
 
   @Test
   void shouldSayInTheSentenceOfARatioThatSharingCausedIt() {
-    String sentence =
-        "); the replicas share %s, which limits them, so measure separate hosts with --ssh.";
+    String sentence = "); the replicas are limited by sharing %s, so try separate hosts (--ssh).";
     assertTrue(ofReplicas(Cause.SHARED_DISK).contains(sentence.formatted("one disk")));
     assertTrue(ofReplicas(Cause.PROCESSOR).contains(sentence.formatted("the CPUs")));
-    assertFalse(ofReplicas(Cause.ONE_CORE).contains("which limits them"));
+    assertFalse(ofReplicas(Cause.ONE_CORE).contains("limited by sharing"));
     assertTrue(
         ofReplicas(Cause.LINK_BANDWIDTH)
             .contains("; the replicas are limited by a link's bandwidth."));
@@ -60,7 +60,25 @@ class LimitColumnTest {
   void shouldShowTheP99ThatCountsStalls() {
     String text = text(_ -> SYNCS);
     assertTrue(text.lines().anyMatch(it -> it.matches(" +mmap .* 693 ms .*")), text);
-    assertTrue(text.contains("client p99: corrected for coordinated omission"), text);
+    assertTrue(verbose(_ -> SYNCS).contains("client p99: corrected for coordinated omission"));
+  }
+
+  private static String verbose(Function<Observation, Limit> limit) {
+    return new ResultTable(StoreRun.ofTwelveRows(1).limitedBy(limit).tradeoffs(), false)
+        .render(TableStyle.plain());
+  }
+
+  @Test
+  void shouldLeaveOnlyTheAdviceOnALimitToVerbose() {
+    assertFalse(text(_ -> SYNCS).contains(SYNCS.advice()));
+    assertTrue(verbose(_ -> SYNCS).contains(SYNCS.advice()));
+    assertTrue(ofReplicas(Cause.PAUSED_MACHINE).contains("pauses: Evidence."));
+  }
+
+  @Test
+  void shouldSayThatReplicasShareTheMachineIfNoLimitDoes() {
+    assertTrue(ofReplicas(Cause.ONE_CORE).contains("Replicas share this machine"));
+    assertFalse(ofReplicas(Cause.SHARED_DISK).contains("Replicas share this machine"));
   }
 
   @Test

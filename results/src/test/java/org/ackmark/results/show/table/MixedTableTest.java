@@ -22,6 +22,7 @@ import org.ackmark.results.model.Metric;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.ObservationBuilder;
 import org.ackmark.results.model.Parameters;
+import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Replication;
 import org.ackmark.results.model.Samples;
 import org.ackmark.results.store.DurableFile;
@@ -50,6 +51,22 @@ class MixedTableTest {
       assertTrue(text.lines().allMatch(line -> line.length() <= 80), text);
       assertEquals(1, text.lines().filter(line -> line.contains("share this machine")).count());
     }
+  }
+
+  @Test
+  void shouldFitTheProvisionalTableBelowABarAndClaimNoLossInIt() {
+    StoreRun run = StoreRun.ofTwelveRows(1);
+    List<String> lines =
+        new ResultTable(StoreRun.tables(run.observations), true)
+            .provisional()
+            .lines(TableStyle.plain().withWidth(80));
+    String text = String.join("\n", lines);
+
+    assertTrue(lines.size() <= 20, text); // of 24, with the bar, the status and a title
+    for (Tradeoff row : run.tradeoffs().getFirst().rows()) {
+      assertTrue(text.contains(Quantities.rate(row.perSecond())), text);
+    }
+    assertFalse(text.contains("untested") || text.contains("none"), text);
   }
 
   @Test

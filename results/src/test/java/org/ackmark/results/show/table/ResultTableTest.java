@@ -68,7 +68,6 @@ public class ResultTableTest {
           ── 64 in flight ──────────────────────────────────────────────────────────────
           group     143,200     1×   431 µs   862 µs 1.29 ms  0.016 none    none
           async   1,020,000   7.1×  41.0 µs  82.0 µs  123 µs <0.001 none    20 ms/4 MiB*
-        20 ms/4 MiB: loses at most the last 20 ms, and at most 4 MiB (16,384 commits).
         * the time limit was not tested: run sudo ackmark crash
 
         ! mmap-sync (power loss; writers 1) failed: no space left on the device after
