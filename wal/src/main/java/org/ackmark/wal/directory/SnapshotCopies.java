@@ -8,7 +8,6 @@ import java.util.List;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.io.Disk;
 import org.ackmark.wal.io.LogFile;
-import org.ackmark.wal.service.Services;
 
 /**
  * Copies key-value store snapshots between directories in chunks. A replica needs a snapshot when
@@ -28,8 +27,7 @@ public interface SnapshotCopies {
 
   /** Gives access to the snapshots in {@code disk}, including later ones. */
   static SnapshotCopies in(Disk disk) {
-    String provider = Wal.class.getPackageName() + ".store.SnapshotCopier$Service";
-    return Services.load(Provider.class, provider).in(disk);
+    return SnapshotProvider.get().in(disk);
   }
 
   /**
