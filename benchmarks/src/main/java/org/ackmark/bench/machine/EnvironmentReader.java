@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ackmark.bench.process.JavaCommand;
 import org.ackmark.results.model.Parameters;
 import org.ackmark.results.model.environment.Environment;
 import org.ackmark.results.model.environment.Jdk;
@@ -110,7 +111,7 @@ public final class EnvironmentReader {
         System.getProperty("java.vm.version", "unknown"),
         System.getProperty("java.vm.name", "unknown"),
         System.getProperty("java.home"),
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        JavaCommand.arguments().stream()
             .filter(it -> !it.startsWith(Heap.LIMIT)) // the launcher's follows the free memory
             .toList(),
         EnvironmentReader.class.desiredAssertionStatus());

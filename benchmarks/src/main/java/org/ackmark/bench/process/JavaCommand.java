@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,9 @@ public final class JavaCommand {
   private static final List<String> ABOUT_THIS_JVM =
       List.of("-agentlib:jdwp", "-Xrunjdwp", "-javaagent", "-XX:CompileCommandFile");
   private static final String SETTING = "-Dackmark.";
+
+  /** The launcher puts this before a flag that is meant only for the JVM which plans a run. */
+  private static final String NOT_INHERITED = SETTING + "notInherited";
 
   private JavaCommand() {}
 
@@ -53,8 +57,18 @@ public final class JavaCommand {
   }
 
   private static List<String> own(Predicate<String> wanted) {
-    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(wanted)
+    return arguments().stream().filter(wanted).toList();
+  }
+
+  /** Returns the arguments of this JVM, without the launcher's flag for a JVM that only plans. */
+  public static List<String> arguments() {
+    return withoutPlanning(ManagementFactory.getRuntimeMXBean().getInputArguments());
+  }
+
+  static List<String> withoutPlanning(List<String> arguments) {
+    return IntStream.range(0, arguments.size())
+        .filter(i -> !arguments.subList(Math.max(0, i - 1), i + 1).contains(NOT_INHERITED))
+        .mapToObj(arguments::get)
         .toList();
   }
 

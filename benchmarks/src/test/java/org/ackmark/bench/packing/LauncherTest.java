@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,8 +30,9 @@ class LauncherTest {
     assertTrue(java.toFile().setExecutable(true));
   }
 
-  private List<String> launched(Map<String, String> variables) throws Exception {
+  private List<String> launched(Map<String, String> variables, String... words) throws Exception {
     ProcessBuilder launch = new ProcessBuilder("sh", "ackmark").directory(folder.toFile());
+    launch.command().addAll(List.of(words));
     launch.environment().keySet().retainAll(List.of("PATH"));
     launch.environment().putAll(variables);
     Process process = launch.redirectErrorStream(true).start();
@@ -89,5 +91,14 @@ class LauncherTest {
     List<String> lines =
         launched(Map.of("TMPDIR", folder.toString(), "JAVA_TOOL_OPTIONS", FLAG + "/mine"));
     assertFalse(lines.stream().anyMatch(line -> line.startsWith(FLAG)), lines::toString);
+  }
+
+  @Test
+  void shouldNotLimitTheCompilerOfAJvmThatMeasuresOrOverrideTheUsersChoice() throws Exception {
+    List<String> planning = List.of("-Dackmark.notInherited", "-XX:CompilationMode=quick-only");
+    assertTrue(Collections.indexOfSubList(launched(Map.of(), "run"), planning) >= 0);
+    assertTrue(Collections.disjoint(launched(Map.of(), "probe"), planning));
+    Map<String, String> chosen = Map.of("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=3");
+    assertTrue(Collections.disjoint(launched(chosen, "run"), planning));
   }
 }
