@@ -30,6 +30,9 @@ public abstract class AckmarkCommand implements Callable<Integer> {
   /** Does the command's work after all options have been set. */
   protected abstract ExitCode run() throws IOException, InterruptedException;
 
+  /** Lets a base class start what goes on beside {@link #run}. */
+  void begin() {}
+
   /** Returns lines of help that are only known at run time. Called for top-level commands. */
   protected List<String> helpBeforeExamples() {
     return List.of();
@@ -45,6 +48,7 @@ public abstract class AckmarkCommand implements Callable<Integer> {
 
   @Override
   public final Integer call() throws IOException, InterruptedException {
+    begin();
     return run().code();
   }
 }

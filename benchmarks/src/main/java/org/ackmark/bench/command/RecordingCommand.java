@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.machine.doctor.Doctor;
 import org.ackmark.bench.replicas.HostSource;
 import org.ackmark.bench.session.PrivateOptions;
 import org.ackmark.bench.session.SessionOptions;
@@ -68,6 +69,14 @@ public abstract class RecordingCommand extends ResultCommand {
 
   private List<Path> allDirectories = List.of(); // of all runs, if this is one of several
   private List<String> words; // with the options that a file implies; null if there are none
+
+  /** Planning leaves the disk alone, so its time can count towards the doctor's watch. */
+  @Override
+  final void begin() {
+    if (!dryRun && directory.all().size() <= 1) {
+      earlyWatch = Optional.of(Doctor.beginWatch(directory.path()));
+    }
+  }
 
   protected final boolean resumes() {
     return resume != null;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Optional;
 import java.util.function.Function;
+import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.process.Interruption;
 import org.ackmark.bench.session.Experiment;
@@ -16,6 +17,8 @@ import picocli.CommandLine.Option;
 public abstract class ResultCommand extends AckmarkCommand {
   @Option(names = "--json", description = "Print JSON on standard output.")
   protected boolean json;
+
+  Optional<IdleWatch.Start> earlyWatch = Optional.empty(); // set by RecordingCommand
 
   /** Returns the stream for messages that are not part of the result. */
   protected final PrintStream notes() {
@@ -37,7 +40,8 @@ public abstract class ResultCommand extends AckmarkCommand {
       SessionOptions options, Experiment experiment, Function<Recorded, T> ending)
       throws IOException, InterruptedException {
     try (Interruption interruption = new Interruption()) {
-      return RecordedSession.run(options, experiment, terminal.console(), interruption).map(ending);
+      return RecordedSession.run(options, experiment, terminal.console(), interruption, earlyWatch)
+          .map(ending);
     }
   }
 

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Background disk, CPU and network activity, sampled while this process was idle.
+ * Background disk, CPU and network activity, sampled while this process was idle or only planned
+ * its work.
  *
  * @param busyPercent share of the time in which the busiest disk had requests in flight; empty if a
  *     disk does not count it, unless another one was busy
@@ -21,31 +22,75 @@ public record IdleWatch(
   /** The system's own activity stays below this. */
   public static final double QUIET_PERCENT = 5;
 
+  /** A hypervisor that takes no more CPU time than this does not disturb. */
+  public static final double STEAL_PERCENT = 1;
+
   public static final long DEFAULT_WATCH_NS = DiskWait.bounded(2_000_000_000L);
 
   private static final int MAX_WATCHES = 5;
 
+  /** The counters with which a watch begins. Immutable. */
+  public static final class Start {
+    private final List<BlockDevice> disks;
+    private final List<Optional<DeviceCounters>> counters;
+    private final Optional<CpuTime> cpu;
+    private final long networkErrors;
+    private final long atNs;
+
+    /** Reads the counters. */
+    public Start(List<BlockDevice> disks, KernelFiles files) {
+      this.disks = disks;
+      this.counters = disks.stream().map(BlockDevice::counters).toList();
+      this.cpu = CpuTime.read(files);
+      this.networkErrors = networkErrors(files);
+      this.atNs = System.nanoTime();
+    }
+  }
+
   /**
    * Watches until the disks are idle, because earlier writes may still be written back; at most
    * five times.
+   *
+   * @param early lets the time count in which this process has planned its work. It is ignored
+   *     unless it is recent and all has been quiet since, so the planning never causes a warning
    */
-  public static IdleWatch run(List<BlockDevice> disks, KernelFiles files, long watchNs) {
-    IdleWatch watch = once(disks, files, watchNs);
-    for (int i = 1; i < MAX_WATCHES && watch.busyPercent.orElse(0.0) > QUIET_PERCENT; i++) {
-      watch = once(disks, files, watchNs);
+  public static IdleWatch run(
+      List<BlockDevice> disks, KernelFiles files, long watchNs, Optional<Start> early) {
+    Start start =
+        early
+            .filter(it -> names(it.disks).equals(names(disks)))
+            .filter(it -> System.nanoTime() - it.atNs < 2 * watchNs && since(it, files).isQuiet())
+            .orElseGet(() -> new Start(disks, files));
+    IdleWatch watch = once(start, files, watchNs);
+    for (int i = 1; i < MAX_WATCHES && watch.isDiskBusy(); i++) {
+      watch = once(new Start(disks, files), files, watchNs);
     }
     return watch;
   }
 
-  private static IdleWatch once(List<BlockDevice> disks, KernelFiles files, long watchNs) {
-    List<Optional<DeviceCounters>> before = disks.stream().map(BlockDevice::counters).toList();
-    Optional<CpuTime> cpuBefore = CpuTime.read(files);
-    long errorsBefore = networkErrors(files);
-    long start = System.nanoTime();
-    while (System.nanoTime() - start < watchNs && !Thread.currentThread().isInterrupted()) {
-      LockSupport.parkNanos(watchNs - (System.nanoTime() - start));
+  private static List<String> names(List<BlockDevice> disks) {
+    return disks.stream().map(BlockDevice::name).toList();
+  }
+
+  private boolean isDiskBusy() {
+    return busyPercent.orElse(0.0) > QUIET_PERCENT;
+  }
+
+  private boolean isQuiet() {
+    return !isDiskBusy() && stealPercent.orElse(0.0) <= STEAL_PERCENT;
+  }
+
+  private static IdleWatch once(Start start, KernelFiles files, long watchNs) {
+    while (System.nanoTime() - start.atNs < watchNs && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(watchNs - (System.nanoTime() - start.atNs));
     }
-    double elapsedMs = (System.nanoTime() - start) / 1e6;
+    return since(start, files);
+  }
+
+  private static IdleWatch since(Start start, KernelFiles files) {
+    List<BlockDevice> disks = start.disks;
+    List<Optional<DeviceCounters>> before = start.counters;
+    double elapsedMs = (System.nanoTime() - start.atNs) / 1e6;
     Optional<Double> busyPercent = Optional.empty();
     long requests = 0;
     boolean blind = false;
@@ -64,9 +109,10 @@ public record IdleWatch(
       busyPercent = busyPercent.filter(percent -> percent > QUIET_PERCENT);
     }
     Optional<Double> stealPercent =
-        cpuBefore.flatMap(
+        start.cpu.flatMap(
             earlier -> CpuTime.read(files).map(now -> now.stealPercentSince(earlier)));
-    return new IdleWatch(busyPercent, requests, stealPercent, networkErrors(files) - errorsBefore);
+    return new IdleWatch(
+        busyPercent, requests, stealPercent, networkErrors(files) - start.networkErrors);
   }
 
   private static long networkErrors(KernelFiles files) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.machine.DirectoryLock;
 import org.ackmark.bench.machine.EnvironmentReader;
+import org.ackmark.bench.machine.IdleWatch;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.doctor.Diagnosis;
 import org.ackmark.bench.machine.doctor.Doctor;
@@ -48,6 +49,7 @@ public final class RecordedSession {
   private final Experiment experiment;
   private final RunConsole console;
   private final Interruption interruption;
+  private final Optional<IdleWatch.Start> early;
 
   private DirectoryLock resultsLock; // null until the directory of the results is known
   private Recording recording; // null until the run has files
@@ -56,7 +58,9 @@ public final class RecordedSession {
       SessionOptions options,
       Experiment experiment,
       RunConsole console,
-      Interruption interruption) {
+      Interruption interruption,
+      Optional<IdleWatch.Start> early) {
+    this.early = early;
     this.options = options;
     this.experiment = experiment;
     this.console = console;
@@ -80,7 +84,19 @@ public final class RecordedSession {
   public static Optional<Recorded> run(
       SessionOptions options, Experiment experiment, RunConsole console, Interruption interruption)
       throws IOException, InterruptedException {
-    RecordedSession session = new RecordedSession(options, experiment, console, interruption);
+    return run(options, experiment, console, interruption, Optional.empty());
+  }
+
+  /** Carries out a run whose doctor may have begun to watch the disk while it was planned. */
+  public static Optional<Recorded> run(
+      SessionOptions options,
+      Experiment experiment,
+      RunConsole console,
+      Interruption interruption,
+      Optional<IdleWatch.Start> early)
+      throws IOException, InterruptedException {
+    RecordedSession session =
+        new RecordedSession(options, experiment, console, interruption, early);
     try {
       return session.run();
     } catch (IOException | InterruptedException | RuntimeException e) {
@@ -176,7 +192,7 @@ public final class RecordedSession {
 
   private Diagnosis diagnose() throws InterruptedException {
     Diagnosis diagnosis =
-        Doctor.examine(options.directory(), 0, options.strict(), options.allowBusy());
+        Doctor.examine(options.directory(), 0, options.strict(), options.allowBusy(), early);
     if (interruption.requested()) {
       throw new InterruptedException("the environment checks were interrupted");
     }

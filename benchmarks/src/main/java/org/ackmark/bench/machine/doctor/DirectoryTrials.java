@@ -33,11 +33,15 @@ record DirectoryTrials(
    * Watches the idle disk, then writes to a file of 1 MiB, and watches the machine under load for
    * half as long.
    */
-  static DirectoryTrials run(MeasuredDirectory directory, KernelFiles files, long watchNs) {
+  static DirectoryTrials run(
+      MeasuredDirectory directory,
+      KernelFiles files,
+      long watchNs,
+      Optional<IdleWatch.Start> early) {
     Optional<IdleWatch> watch =
         watchNs == 0
             ? Optional.empty()
-            : Optional.of(IdleWatch.run(directory.disks(), files, watchNs));
+            : Optional.of(IdleWatch.run(directory.disks(), files, watchNs, early));
     Path path = directory.path();
     try {
       return new DirectoryTrials(

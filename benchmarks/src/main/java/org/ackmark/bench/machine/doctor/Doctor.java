@@ -86,7 +86,24 @@ public final class Doctor {
    * @param allowBusy whether a busy disk only causes a warning
    */
   public static Diagnosis examine(Path path, long bytes, boolean strict, boolean allowBusy) {
-    return examine(path, new DoctorOptions(strict, allowBusy, bytes, IdleWatch.DEFAULT_WATCH_NS));
+    return examine(path, bytes, strict, allowBusy, Optional.empty());
+  }
+
+  /** Runs all checks, and goes on with a watch from {@link #beginWatch}. */
+  public static Diagnosis examine(
+      Path path, long bytes, boolean strict, boolean allowBusy, Optional<IdleWatch.Start> early) {
+    return examine(
+        path, new DoctorOptions(strict, allowBusy, bytes, IdleWatch.DEFAULT_WATCH_NS), early);
+  }
+
+  /** Begins to watch the disks of a directory, and returns at once. Writes nothing. */
+  public static IdleWatch.Start beginWatch(Path path) {
+    KernelFiles files = KernelFiles.live();
+    return new IdleWatch.Start(MeasuredDirectory.of(orParent(path), files).disks(), files);
+  }
+
+  private static Path orParent(Path path) {
+    return Files.exists(path) ? path : path.toAbsolutePath().getParent();
   }
 
   /**
@@ -99,9 +116,14 @@ public final class Doctor {
   }
 
   static Diagnosis examine(Path path, DoctorOptions options) {
+    return examine(path, options, Optional.empty());
+  }
+
+  private static Diagnosis examine(
+      Path path, DoctorOptions options, Optional<IdleWatch.Start> early) {
     KernelFiles files = KernelFiles.live();
     Optional<DirectoryException> unusable = unusable(path, options.requiredBytes());
-    Path there = Files.exists(path) ? path : path.toAbsolutePath().getParent();
+    Path there = orParent(path);
     MeasuredDirectory directory = MeasuredDirectory.of(there, files);
     boolean skipTrials =
         unusable.filter(DirectoryChecks::isDecisive).isPresent()
@@ -109,7 +131,7 @@ public final class Doctor {
     DirectoryTrials trials =
         skipTrials
             ? DirectoryTrials.NONE
-            : DirectoryTrials.run(directory, files, options.watchNs());
+            : DirectoryTrials.run(directory, files, options.watchNs(), early);
     List<String> otherRuns = OtherRuns.find(path, files);
     Environment machine = EnvironmentReader.read(files, List.of(), Instant.now());
     return diagnose(

@@ -14,7 +14,6 @@ import org.ackmark.results.model.Quantities;
  * unrepresentative of production.
  */
 final class MachineChecks {
-  private static final double STEAL_PERCENT = 1;
   private static final long MIN_MEMORY_BYTES = 192L << 20; // a follower's heap
   private static final Set<String> SLOW_CLOCKS =
       Set.of("hpet", "acpi_pm", "jiffies", "refined-jiffies");
@@ -82,7 +81,7 @@ final class MachineChecks {
       return Symptom.unknown("CPU steal time");
     }
     String evidence = "steal " + Quantities.percent(steal.get());
-    return steal.get() <= STEAL_PERCENT
+    return steal.get() <= IdleWatch.STEAL_PERCENT
         ? Symptom.fine("no significant CPU steal time", evidence)
         : Symptom.warning(
             "the hypervisor gives CPU time to other virtual machines",

@@ -193,7 +193,8 @@ class ChecksTest {
     KernelFiles files = CannedTree.load("ext4-virtio", root);
     Files.writeString(root.resolve("sys/class/block/vda/queue/iostats"), ioStats);
     IdleWatch watch =
-        IdleWatch.run(MeasuredDirectory.of(Path.of("/no/such"), files).disks(), files, 1);
+        IdleWatch.run(
+            MeasuredDirectory.of(Path.of("/no/such"), files).disks(), files, 1, Optional.empty());
     DirectoryTrials trials =
         new DirectoryTrials(
             Optional.of(watch),
