@@ -22,8 +22,8 @@ import org.ackmark.results.model.Zoning;
  * Plans and simulates crashes for the replicated logs and the stores in a benchmark run. Immutable.
  *
  * @param stores the logs on which a store is crashed
- * @param casesNs the total time for the cases: the time that the benchmark profile allows per log
- *     variant, multiplied by the number of variants
+ * @param casesNs the total time, of which the cases get what the stores leave: the time that the
+ *     benchmark profile allows per log variant, multiplied by the number of variants
  */
 record ReplicaPowerCuts(List<Case> cases, List<LogSpec> stores, long casesNs) {
   /** The worst single replica to lose: no other one is sure to have every record. */
@@ -56,7 +56,7 @@ record ReplicaPowerCuts(List<Case> cases, List<LogSpec> stores, long casesNs) {
 
   /** Returns about how long the simulation takes. */
   long timeNs() {
-    return casesNs + ReplicaLab.estimateNs(stores);
+    return Math.max(casesNs, ReplicaLab.estimateNs(stores) + ReplicaLab.leastNs(cases));
   }
 
   private static Stream<Case> cases(LogSpec placed) {
@@ -79,13 +79,14 @@ record ReplicaPowerCuts(List<Case> cases, List<LogSpec> stores, long casesNs) {
       return;
     }
     recording.throwIfStopped();
+    long endNs = System.nanoTime() + casesNs;
     ReplicaLab lab = new ReplicaLab(recording.run().seed());
     recording.console().progress("simulating crashes of stores");
     List<ReplicaLoss> ofStores = lab.stores(stores);
     List<ReplicaLoss> rows = List.of();
     if (!cases.isEmpty()) {
       recording.console().progress("simulating power cuts on replicas");
-      rows = lab.logs(cases, casesNs);
+      rows = lab.logs(cases, endNs - System.nanoTime());
     }
     new ReplicaLosses(rows, ofStores).write(recording.results());
   }

@@ -80,7 +80,7 @@ record RunPlan(
   private static final long POWER_CUT_OVERRUN_NS = 1_500_000_000L;
 
   /** Starting the program and examining the machine, before the first probe. */
-  static final long START_NS = 6_000_000_000L;
+  static final long START_NS = 4_000_000_000L;
 
   /** Deleting the logs and writing the report. */
   static final long END_NS = 5_000_000_000L;

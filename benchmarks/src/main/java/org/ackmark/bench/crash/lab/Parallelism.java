@@ -22,6 +22,11 @@ public final class Parallelism {
     return withDisks(0);
   }
 
+  /** Returns the number for tests on simulated replicas, which also wait for their links. */
+  public static int replicated() {
+    return of(2 * Runtime.getRuntime().availableProcessors(), KernelFiles.live(), 0);
+  }
+
   /** Each CPU takes two tests, because a test waits about as long as it computes. */
   static int of(int processors, KernelFiles files, long diskBytes) {
     long fitting = AvailableMemory.bytes(files) / 2 / (diskBytes + RECOVERY_BYTES);

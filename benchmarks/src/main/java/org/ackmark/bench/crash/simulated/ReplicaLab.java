@@ -39,8 +39,9 @@ public record ReplicaLab(long seed) {
   private static final int MAX_CONTROL_RUNS = 100;
 
   // On two cores, in a JVM that has not compiled the code.
-  private static final long CONTROLS_NS = 3_000_000_000L;
-  private static final long REPLICA_NS = 480_000_000;
+  private static final long CONTROLS_NS = 2_000_000_000L;
+  private static final long REPLICA_NS = 190_000_000;
+  private static final long LOG_REPLICA_NS = 70_000_000;
 
   /**
    * An outage to try on a bare log.
@@ -70,8 +71,13 @@ public record ReplicaLab(long seed) {
     return logs.isEmpty() ? 0 : CONTROLS_NS + replicas * REPLICA_NS;
   }
 
+  /** Returns about how long {@link #logs} takes if it is given no time. */
+  public static long leastNs(List<Case> cases) {
+    return logsOf(cases).stream().mapToInt(it -> it.quorum().n()).sum() * LOG_REPLICA_NS;
+  }
+
   /**
-   * Runs the controls, then crashes a store on each log. Blocks meanwhile.
+   * Crashes a store on each log, and runs the controls. Blocks meanwhile.
    *
    * @param logs built-in logs with files, alone or as Ackmark's replicated log
    * @throws IOException if a store fails before an outage; names the log and the seed
@@ -85,10 +91,12 @@ public record ReplicaLab(long seed) {
     TestedReplicas hasty =
         TestedReplicas.store(groupOn("log-2-1-2-synced"))
             .running(Variant.GROUP, new Quorum(2, 2, 1, Level.RECEIVED));
-    control(hasty, Trial.BYTES);
-    control(limitless, Trial.BYTES);
-    control(limitless, Trial.TIME);
-    return crash(storesOn(logs));
+    List<Task> controls =
+        List.of(
+            () -> control(hasty, Trial.BYTES),
+            () -> control(limitless, Trial.BYTES),
+            () -> control(limitless, Trial.TIME));
+    return crash(controls, storesOn(logs), STORE_RUNS, STORE_RUNS, System.nanoTime());
   }
 
   private static List<TestedReplicas> storesOn(List<LogSpec> logs) {
@@ -96,7 +104,7 @@ public record ReplicaLab(long seed) {
   }
 
   /**
-   * Runs the control, then tries the cases. Logs that differ only in where their replicas are share
+   * Tries the cases, and runs the control. Logs that differ only in where their replicas are share
    * their rows. Blocks meanwhile.
    *
    * @param timeNs the time for all cases. Each is tried a few times, even if that takes longer
@@ -105,12 +113,14 @@ public record ReplicaLab(long seed) {
   public List<ReplicaLoss> logs(List<Case> cases, long timeNs)
       throws IOException, InterruptedException {
     long endNs = System.nanoTime() + timeNs;
-    control(onLyingDisks(), Trial.BYTES_WITHOUT_LAGGARDS);
-    List<TestedReplicas> logs =
-        Groups.by(cases, it -> TestedReplicas.log(it.log()).label()).values().stream()
-            .map(ReplicaLab::tested)
-            .toList();
-    return crash(logs, MIN_LOG_RUNS, MAX_LOG_RUNS, endNs);
+    Task control = () -> control(onLyingDisks(), Trial.BYTES_WITHOUT_LAGGARDS);
+    return crash(List.of(control), logsOf(cases), MIN_LOG_RUNS, MAX_LOG_RUNS, endNs);
+  }
+
+  private static List<TestedReplicas> logsOf(List<Case> cases) {
+    return Groups.by(cases, it -> TestedReplicas.log(it.log()).label()).values().stream()
+        .map(ReplicaLab::tested)
+        .toList();
   }
 
   private static TestedReplicas tested(List<Case> ofOneLog) {
@@ -151,14 +161,18 @@ public record ReplicaLab(long seed) {
   }
 
   List<ReplicaLoss> crash(List<TestedReplicas> all) throws IOException, InterruptedException {
-    return crash(all, STORE_RUNS, STORE_RUNS, System.nanoTime());
+    return crash(List.of(), all, STORE_RUNS, STORE_RUNS, System.nanoTime());
   }
 
-  /** The subjects take turns, so that all get the same share of the time. */
-  private List<ReplicaLoss> crash(List<TestedReplicas> all, int minRuns, int maxRuns, long endNs)
+  /**
+   * The subjects take turns, so that all get the same share of the time. The controls run beside
+   * them, under the same load, and no row is returned if one fails.
+   */
+  private List<ReplicaLoss> crash(
+      List<Task> controls, List<TestedReplicas> all, int minRuns, int maxRuns, long endNs)
       throws IOException, InterruptedException {
     List<ReplicaTally> tallies = all.stream().map(ReplicaTally::new).toList();
-    List<Task> runs = new ArrayList<>();
+    List<Task> runs = new ArrayList<>(controls);
     for (int run = 0; run < maxRuns; run++) {
       int number = run;
       Trial trial = TRIALS.get(run % TRIALS.size());
@@ -170,7 +184,7 @@ public record ReplicaLab(long seed) {
         });
       }
     }
-    Tasks.forEach(Parallelism.simulated(), runs, Task::run);
+    Tasks.forEach(Parallelism.replicated(), runs, Task::run);
     return tallies.stream().flatMap(tally -> tally.rows().stream()).toList();
   }
 }

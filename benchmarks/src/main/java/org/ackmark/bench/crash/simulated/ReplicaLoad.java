@@ -106,7 +106,11 @@ final class ReplicaLoad {
       writeUpTo(WRITES_BEFORE_SNAPSHOT, client);
       client.snapshot();
       writeUpTo(WRITES_BEFORE_STALL, client);
-      cutInStall(client);
+      try {
+        cutInStall(client);
+      } finally {
+        stall.complete(null); // else the replicas could not be closed
+      }
     }
     return cuts;
   }
@@ -147,22 +151,15 @@ final class ReplicaLoad {
   }
 
   private void cutInStall(Client client) throws IOException, InterruptedException {
-    // It also ends by itself, in case a log makes the caller of a write wait for the disk.
-    CompletableFuture<Void> end = stall.completeOnTimeout(null, 1, TimeUnit.SECONDS);
     for (SimDisk disk : replicas.disks()) {
       disk.hook(operation -> {
         if (operation.kind() == Operation.Kind.SYNC) {
-          end.join();
+          stall.join();
         }
       });
     }
-    long patienceMs = tested.bounded() ? PATIENCE_AT_LIMIT_MS : PATIENCE_MS;
-    write(client);
-    Thread.sleep(patienceMs);
-    while (writes.size() < WRITES) {
-      write(client);
-    }
-    Thread.sleep(patienceMs);
+    writeInStall(writes.size() + 1, client);
+    writeInStall(WRITES, client);
     BitSet needed = acknowledged();
     cutAll(needed);
     for (Outage outage : tested.outages()) {
@@ -173,6 +170,27 @@ final class ReplicaLoad {
     replicas.disks().forEach(disk -> disk.syncDelay(Duration.ZERO));
     stall.complete(null);
     cutSome(needed);
+  }
+
+  /** Submits writes, and gives the log time to acknowledge them too early. */
+  private void writeInStall(int count, Client client) throws IOException, InterruptedException {
+    // The stall ends if a log makes the caller of a write wait for the disk.
+    CompletableFuture<Void> submitted = new CompletableFuture<>();
+    var _ =
+        submitted
+            .orTimeout(1, TimeUnit.SECONDS)
+            .exceptionally(_ -> {
+              stall.complete(null);
+              return null;
+            });
+    while (writes.size() < count) {
+      write(client);
+    }
+    submitted.complete(null);
+    // In steps, so that a busy machine delays this thread as often as those of the log.
+    for (long ms = tested.bounded() ? PATIENCE_AT_LIMIT_MS : PATIENCE_MS; ms > 0; ms--) {
+      Thread.sleep(1);
+    }
   }
 
   private void write(Client client) throws IOException {
