@@ -14,7 +14,8 @@ import java.io.IOException;
  * calls all pending listeners, so that the sync covers any records that they append. If calling the
  * listeners takes longer than a sync, another thread performs the sync instead. In the variants
  * that acknowledge before a sync, it likewise writes those records, unless the listeners take over
- * 2 ms, or the write would wait for a sync or for the next segment.
+ * 2 ms, or the write would wait for a sync or for the next segment. With the same exceptions, it
+ * also writes a record whose listener is added while it has none to call and the log is idle.
  *
  * <p>A listener may call every method of the log. It should not block, because every later listener
  * waits for it. An exception thrown by a listener goes to the completion thread's
