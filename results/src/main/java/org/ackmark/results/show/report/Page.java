@@ -42,7 +42,7 @@ public final class Page {
   private final List<RunView> runs;
   private final Path file;
 
-  /** The sections of each run, kept because making them reads every histogram. */
+  /** The sections of each run. */
   private final List<RunSections> contents;
 
   /** The sweep of a single run, whose chart precedes all else. */

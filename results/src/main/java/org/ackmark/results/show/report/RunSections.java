@@ -1,5 +1,6 @@
 package org.ackmark.results.show.report;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -58,19 +59,27 @@ public record RunSections(
   /** Blocks while it reads the histograms in the run's directory. */
   public static RunSections of(
       Run run, List<Observation> observations, LossEvidence evidence, PooledTails tails) {
-    List<Tradeoffs> tables = Tradeoffs.of(observations, evidence, tails);
+    return of(
+        run, observations, evidence, Tradeoffs.of(observations, evidence, tails), tails.run());
+  }
+
+  public static RunSections of(RunView view) {
+    return of(view.run(), view.observations(), view.evidence(), view.tradeoffs(), view.path());
+  }
+
+  private static RunSections of(
+      Run run,
+      List<Observation> observations,
+      LossEvidence evidence,
+      List<Tradeoffs> tables,
+      Path directory) {
     return new RunSections(
         run,
         observations,
         evidence,
         tables,
         Answers.of(run, observations, evidence, tables),
-        MachineLine.in(tails.run(), observations));
-  }
-
-  /** Blocks while it reads the histograms in the run's directory. */
-  public static RunSections of(RunView view) {
-    return of(view.run(), view.observations(), view.evidence(), new PooledTails(view.path()));
+        MachineLine.in(directory, observations));
   }
 
   public ThirdPartyComparison rivals() {

@@ -1,19 +1,17 @@
 package org.ackmark.results.store.latency;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
-import java.util.NoSuchElementException;
-import java.util.stream.IntStream;
-import org.HdrHistogram.AbstractHistogram;
-import org.HdrHistogram.EncodableHistogram;
+import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
-import org.HdrHistogram.HistogramLogReader;
 import org.HdrHistogram.HistogramLogWriter;
 import org.ackmark.results.model.ResultsException;
 import org.ackmark.results.store.json.JsonReader;
@@ -27,6 +25,9 @@ import org.ackmark.results.store.json.JsonReader;
 public final class HistogramFiles {
   private static final double NS_PER_MS = 1e6;
   private static final int TICKS_PER_HALF_DISTANCE = 5;
+  private static final String TAG = "Tag=";
+  private static final int FIELDS = 5;
+  private static final String INVALID = "the line is not a valid HdrHistogram log entry";
 
   private HistogramFiles() {}
 
@@ -47,16 +48,17 @@ public final class HistogramFiles {
    *     such file
    */
   public static List<LatencyInterval> readLog(Path file) {
-    byte[] bytes = JsonReader.textOf(file);
+    List<String> lines =
+        new String(JsonReader.textOf(file), StandardCharsets.UTF_8).lines().toList();
     List<LatencyInterval> intervals = new ArrayList<>();
-    List<Integer> lines = dataLines(bytes);
-    if (lines.isEmpty()) {
-      throw new ResultsException(file, "holds no histogram");
-    }
-    try (HistogramLogReader reader = new HistogramLogReader(new ByteArrayInputStream(bytes))) {
-      for (int line : lines) {
-        intervals.add(readInterval(file, line, reader));
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i);
+      if (!line.isBlank() && !line.startsWith("#") && !line.startsWith("\"")) {
+        intervals.add(readInterval(file, i + 1, line));
       }
+    }
+    if (intervals.isEmpty()) {
+      throw new ResultsException(file, "holds no histogram");
     }
     return List.copyOf(intervals);
   }
@@ -90,33 +92,31 @@ public final class HistogramFiles {
   }
 
   /**
-   * Returns the numbers of the data lines. HdrHistogram's reader treats a malformed line as the end
-   * of the file, so the lines are counted here.
+   * Reads a line of {@link #writeInterval}: the tag, the start and length in seconds, the maximum
+   * and the histogram. HdrHistogram's own reader takes a malformed line for the end of the file,
+   * and its {@code Scanner} costs more than the decoding.
    */
-  private static List<Integer> dataLines(byte[] bytes) {
-    List<String> lines = new String(bytes, StandardCharsets.UTF_8).lines().toList();
-    return IntStream.rangeClosed(1, lines.size())
-        .filter(line -> !lines.get(line - 1).matches("\\s*|[#\"].*"))
-        .boxed()
-        .toList();
-  }
-
-  private static LatencyInterval readInterval(Path file, int line, HistogramLogReader reader) {
-    try {
-      EncodableHistogram read = reader.nextIntervalHistogram();
-      if (read instanceof AbstractHistogram values) {
-        LatencyHistogram histogram = new LatencyHistogram();
-        histogram.addRead(values);
-        return new LatencyInterval(
-            timing(file, line, read.getTag()),
-            Instant.ofEpochMilli(read.getStartTimeStamp()),
-            Instant.ofEpochMilli(read.getEndTimeStamp()),
-            histogram);
-      }
-    } catch (IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException e) {
-      throw new ResultsException(file, line, "the line is not a valid HdrHistogram log entry", e);
+  private static LatencyInterval readInterval(Path file, int line, String text) {
+    List<String> fields = List.of(text.strip().split(",", -1));
+    if (fields.size() != FIELDS || !text.startsWith(TAG)) {
+      throw new ResultsException(file, line, INVALID);
     }
-    throw new ResultsException(file, line, "the line is not a valid HdrHistogram log entry");
+    Timing timing = timing(file, line, fields.getFirst().substring(TAG.length()));
+    try {
+      double startSeconds = Double.parseDouble(fields.get(1));
+      double endSeconds = startSeconds + Double.parseDouble(fields.get(2));
+      ByteBuffer packed = ByteBuffer.wrap(Base64.getDecoder().decode(fields.getLast()));
+      return new LatencyInterval(
+          timing,
+          Instant.ofEpochMilli((long) (startSeconds * 1e3)),
+          Instant.ofEpochMilli((long) (endSeconds * 1e3)),
+          LatencyHistogram.ofRead(Histogram.decodeFromCompressedByteBuffer(packed, 0)));
+    } catch (DataFormatException
+        | IllegalArgumentException
+        | IndexOutOfBoundsException
+        | BufferUnderflowException e) {
+      throw new ResultsException(file, line, INVALID, e);
+    }
   }
 
   private static Timing timing(Path file, int line, String tag) {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
-import org.HdrHistogram.AbstractHistogram;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 import org.ackmark.results.model.Latency;
@@ -23,8 +22,16 @@ public final class LatencyHistogram {
 
   static final int DIGITS = 3;
 
-  private final Histogram histogram = new Histogram(LONGEST_NS, DIGITS);
+  private final Histogram histogram;
   private long clampedCount;
+
+  public LatencyHistogram() {
+    this(new Histogram(LONGEST_NS, DIGITS));
+  }
+
+  private LatencyHistogram(Histogram histogram) {
+    this.histogram = histogram;
+  }
 
   public static LatencyHistogram merged(List<LatencyHistogram> parts) {
     LatencyHistogram sum = new LatencyHistogram();
@@ -58,11 +65,19 @@ public final class LatencyHistogram {
     clampedCount = 0;
   }
 
-  /** Adds a histogram from a file, which may hold values above the highest trackable one. */
-  void addRead(AbstractHistogram read) {
-    for (HistogramIterationValue value : read.recordedValues()) {
-      record(value.getValueIteratedTo(), value.getCountAtValueIteratedTo());
+  /** Takes over a histogram from a file, or copies it if it has another range or precision. */
+  static LatencyHistogram ofRead(Histogram read) {
+    if (read.getLowestDiscernibleValue() == 1
+        && read.getHighestTrackableValue() == LONGEST_NS
+        && read.getNumberOfSignificantValueDigits() == DIGITS
+        && read.getMaxValue() <= LONGEST_NS) {
+      return new LatencyHistogram(read);
     }
+    LatencyHistogram copy = new LatencyHistogram();
+    for (HistogramIterationValue value : read.recordedValues()) {
+      copy.record(value.getValueIteratedTo(), value.getCountAtValueIteratedTo());
+    }
+    return copy;
   }
 
   public long count() {
@@ -72,6 +87,12 @@ public final class LatencyHistogram {
   /** Returns the number of values above {@code ns}, to 3 significant digits. */
   public long countAbove(long ns) {
     return count() - histogram.getCountBetweenValues(0, Math.min(ns, LONGEST_NS));
+  }
+
+  /** Like {@link #countAbove}, but only up to {@code toNs}. A negative start counts from zero. */
+  public long countBetween(long aboveNs, long toNs) {
+    long fromNs = aboveNs < 0 ? 0 : histogram.nextNonEquivalentValue(aboveNs);
+    return histogram.getCountBetweenValues(fromNs, Math.min(toNs, LONGEST_NS));
   }
 
   /** Returns the number of values above one hour. */

@@ -10,6 +10,9 @@ import java.util.Optional;
 import org.ackmark.results.judge.crash.Losses;
 import org.ackmark.results.judge.crash.ReplicaLosses;
 import org.ackmark.results.judge.summary.Summary;
+import org.ackmark.results.judge.tradeoff.LossEvidence;
+import org.ackmark.results.judge.tradeoff.PooledTails;
+import org.ackmark.results.judge.tradeoff.Tradeoffs;
 import org.ackmark.results.model.Objective;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Run;
@@ -61,6 +64,7 @@ class AnswerSectionTest {
   private static String page(Run run) {
     List<Observation> all = List.of(GROUP);
     PointResult group = new PointResult(Summary.of(all).getFirst(), all, Map.of(), List.of());
+    LossEvidence evidence = new LossEvidence(Losses.unknown(), ReplicaLosses.NONE, List.of());
     RunView view =
         new RunView(
             Path.of("run"),
@@ -76,7 +80,8 @@ class AnswerSectionTest {
             ReplicaLosses.NONE,
             Optional.empty(),
             List.of(),
-            List.of());
+            List.of(),
+            Tradeoffs.of(all, evidence, PooledTails.NONE));
     return new Page(List.of(view), Path.of("run", "report.html")).render();
   }
 }

@@ -15,6 +15,9 @@ import org.ackmark.results.judge.crash.CrashedLog;
 import org.ackmark.results.judge.crash.Losses;
 import org.ackmark.results.judge.crash.ReplicaLosses;
 import org.ackmark.results.judge.summary.Summary;
+import org.ackmark.results.judge.tradeoff.LossEvidence;
+import org.ackmark.results.judge.tradeoff.PooledTails;
+import org.ackmark.results.judge.tradeoff.Tradeoffs;
 import org.ackmark.results.model.Cost;
 import org.ackmark.results.model.Guarantee;
 import org.ackmark.results.model.Latency;
@@ -82,21 +85,25 @@ public final class RunWithHoles {
     if (points.isEmpty()) {
       add(Samples.group(), 0);
     }
+    List<Observation> all = points.stream().flatMap(point -> point.all().stream()).toList();
+    Losses losses = chance(0.5) ? losses() : Losses.unknown();
+    LossEvidence evidence = new LossEvidence(losses, ReplicaLosses.NONE, List.of());
     return new RunView(
         Path.of("run"),
         run(),
         Optional.empty(),
         List.of(),
         List.of(),
-        points.stream().flatMap(point -> point.all().stream()).toList(),
+        all,
         points,
         List.of(),
         List.of(),
-        chance(0.5) ? losses() : Losses.unknown(),
+        losses,
         ReplicaLosses.NONE,
         Optional.empty(),
         List.of(),
-        List.of());
+        List.of(),
+        Tradeoffs.of(all, evidence, PooledTails.NONE));
   }
 
   /** Its profile maps all labels with a delay to one variant. */

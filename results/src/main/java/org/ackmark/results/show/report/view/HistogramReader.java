@@ -131,13 +131,15 @@ final class HistogramReader {
   private static Map<Integer, Long> classes(LatencyHistogram histogram) {
     Map<Integer, Long> classes = new TreeMap<>();
     long below = 0;
+    long belowNs = -1;
     for (int timeClass = 0; below < histogram.count(); timeClass++) {
-      long upTo =
-          histogram.count() - histogram.countAbove((long) LatencySeries.lowerNs(timeClass + 1));
-      if (upTo > below) {
-        classes.put(timeClass, upTo - below);
+      long upToNs = (long) LatencySeries.lowerNs(timeClass + 1);
+      long count = histogram.countBetween(belowNs, upToNs);
+      if (count > 0) {
+        classes.put(timeClass, count);
       }
-      below = upTo;
+      below += count;
+      belowNs = upToNs;
     }
     return classes;
   }

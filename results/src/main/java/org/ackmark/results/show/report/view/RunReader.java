@@ -11,6 +11,9 @@ import org.ackmark.results.judge.crash.CrashResult;
 import org.ackmark.results.judge.crash.Losses;
 import org.ackmark.results.judge.crash.ReplicaLosses;
 import org.ackmark.results.judge.summary.Summary;
+import org.ackmark.results.judge.tradeoff.LossEvidence;
+import org.ackmark.results.judge.tradeoff.PooledTails;
+import org.ackmark.results.judge.tradeoff.Tradeoffs;
 import org.ackmark.results.judge.tune.TuneResult;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.ResultsException;
@@ -66,6 +69,12 @@ public final class RunReader {
     if (observations.torn()) {
       gaps.add("The last line of observations.jsonl is truncated and was skipped.");
     }
+    List<Comparison> comparisons = comparisons();
+    Losses losses =
+        new Losses(optional(() -> CrashResult.read(directory)).orElse(List.of())).on(findings);
+    ReplicaLosses replicaLosses =
+        optional(() -> ReplicaLosses.read(directory)).orElse(ReplicaLosses.NONE);
+    LossEvidence evidence = new LossEvidence(losses, replicaLosses, findings);
     return new RunView(
         directory.path(),
         run,
@@ -75,12 +84,13 @@ public final class RunReader {
         observations.all(),
         points,
         files(),
-        comparisons(),
-        new Losses(optional(() -> CrashResult.read(directory)).orElse(List.of())).on(findings),
-        optional(() -> ReplicaLosses.read(directory)).orElse(ReplicaLosses.NONE),
+        comparisons,
+        losses,
+        replicaLosses,
         optional(() -> TuneResult.read(directory).orElse(null)),
         gaps,
-        errors.stream().filter(error -> !error.isOfMissingFile()).toList());
+        errors.stream().filter(error -> !error.isOfMissingFile()).toList(),
+        Tradeoffs.of(observations.all(), evidence, new PooledTails(directory.path())));
   }
 
   /** Returns the observations. A crash test run stores any costs with its crash results. */

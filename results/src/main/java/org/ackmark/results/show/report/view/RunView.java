@@ -9,7 +9,6 @@ import org.ackmark.results.judge.crash.Losses;
 import org.ackmark.results.judge.crash.ReplicaLosses;
 import org.ackmark.results.judge.sweep.Sweep;
 import org.ackmark.results.judge.tradeoff.LossEvidence;
-import org.ackmark.results.judge.tradeoff.PooledTails;
 import org.ackmark.results.judge.tradeoff.Tradeoffs;
 import org.ackmark.results.judge.tune.TuneResult;
 import org.ackmark.results.model.Finding;
@@ -34,6 +33,7 @@ import org.ackmark.results.model.environment.Environment;
  * @param tuned the tuning result; empty if it is not a tuning run
  * @param gaps one sentence for each missing or damaged file
  * @param damage the errors of the files that exist, but can't be read
+ * @param tradeoffs the tables of the run
  */
 public record RunView(
     Path path,
@@ -49,20 +49,12 @@ public record RunView(
     ReplicaLosses replicaLosses,
     Optional<TuneResult> tuned,
     List<String> gaps,
-    List<ResultsException> damage) {
+    List<ResultsException> damage,
+    List<Tradeoffs> tradeoffs) {
 
-  /** Returns the tables of the run. Blocks while it reads histograms. */
-  public List<Tradeoffs> tradeoffs() {
-    return Tradeoffs.of(observations, evidence(), new PooledTails(path));
-  }
-
-  /**
-   * Returns the rows along what the user varied. If there is such a thing, blocks while it reads
-   * histograms.
-   */
+  /** Returns the rows along what the user varied. */
   public Optional<Sweep> sweep() {
-    return Sweep.of(run, Tradeoffs.ofRates(observations, evidence(), path))
-        .flatMap(_ -> Sweep.of(run, tradeoffs()));
+    return Sweep.of(run, tradeoffs);
   }
 
   /** Returns whether the run ended before it had anything to show. */
