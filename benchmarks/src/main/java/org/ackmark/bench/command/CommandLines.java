@@ -62,6 +62,9 @@ public record CommandLines(Class<?> root, Terminal terminal) {
   }
 
   private static List<Class<?>> needed(List<Class<?>> all, List<String> words) {
+    if (words.equals(List.of("--version"))) {
+      return List.of();
+    }
     return all.stream()
         .filter(type -> words.indexOf(type.getAnnotation(Command.class).name()) == 0)
         .findFirst()

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The launcher of an archive whose java only prints its arguments. */
 class LauncherTest {
   private static final String FLAG = "-Djava.io.tmpdir=";
+  private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
   @TempDir private Path folder;
 
@@ -70,6 +71,18 @@ class LauncherTest {
     Path stale = Files.createFile(lib.resolve("h2-1.0.jar"));
     assertEquals(0, buildWithMaven("3.10.3").waitFor());
     assertFalse(Files.exists(stale));
+  }
+
+  @Test
+  void shouldNotKeepTheOptimisingCompilerFromJvmsThatMeasure() throws Exception {
+    for (String words :
+        List.of("run", "load --dry-run", "systems redis --cost", "run --out report", "jmh -- --help")) {
+      assertFalse(launched(Map.of(), words.split(" ")).contains(QUICK_COMPILER), words);
+    }
+    assertFalse(launched(Map.of(), "crash", "--exec", "db --help").contains(QUICK_COMPILER));
+    for (String words : List.of("report", "systems redis", "run --help")) {
+      assertTrue(launched(Map.of(), words.split(" ")).contains(QUICK_COMPILER), words);
+    }
   }
 
   @Test
