@@ -41,7 +41,7 @@ final class Completions {
   private final Parking parking = new Parking();
   private final Listeners listeners;
   private final Listeners brief;
-  private final BooleanSupplier ready = () -> this.summoned || isReady();
+  private final BooleanSupplier ready = this::hasWork;
   private final Queue<Runnable> cutListeners = new ConcurrentLinkedQueue<>();
   private volatile Thread thread;
   private volatile Thread briefCaller; // calls brief listeners now; null: no thread does
@@ -178,6 +178,10 @@ final class Completions {
       briefCaller = null;
     }
     return true;
+  }
+
+  private boolean hasWork() {
+    return summoned || isReady();
   }
 
   /** Whether the completion thread has listeners to call, or must end. */
