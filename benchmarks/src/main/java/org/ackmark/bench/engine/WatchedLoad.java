@@ -22,6 +22,7 @@ import org.ackmark.bench.measure.ShardBalance;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.open.InFlight;
 import org.ackmark.bench.measure.open.OpenLoad;
+import org.ackmark.bench.measure.open.ResponseFloor;
 import org.ackmark.bench.measure.open.Ticker;
 import org.ackmark.bench.session.UsualConditions;
 import org.ackmark.bench.subject.LogSpec;
@@ -92,12 +93,14 @@ final class WatchedLoad implements Load {
   /**
    * Returns the result of the last window, in which a shard waited at most so long for its syncs.
    */
-  LoadResult result(Sample sample, long writeBackNs) throws IOException {
+  LoadResult result(Sample sample, long writeBackNs) throws IOException, InterruptedException {
     LatencyHistogram service = sample.times(Timing.SERVICE);
     LatencyHistogram response = sample.times(Timing.RESPONSE);
     Map<Slo.Statistic, SlowCommits> slow = slow(response.latency());
     Map<String, Long> counts = counts(slow.get(Slo.Statistic.P999), writeBackNs);
     counts.put("clampedValues", service.clampedCount() + response.clampedCount());
+    ResponseFloor.medianNs(ticker, request.offer())
+        .ifPresent(ns -> counts.put(Metric.RESPONSE_FLOOR_NS.label(), ns));
     long windowNs = loads.getFirst().windowNs();
     Readings readings =
         sample

@@ -34,10 +34,10 @@ public enum MeasurementMethod {
   INTERLEAVED(40, 41),
 
   /** Records are sent on a schedule, by {@code load}. */
-  OPEN_LOOP(39, 39),
+  OPEN_LOOP(42, 42),
 
   /** Open loops in a search for settings, by {@code tune}. */
-  TUNING(38, 38);
+  TUNING(43, 43);
 
   private final int version;
   private final int delayedVersion;

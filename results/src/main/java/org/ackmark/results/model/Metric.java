@@ -123,6 +123,8 @@ public enum Metric {
   RESPONSE_MAX_NS("responseMaxNs", "ns", Use.EXPORTED),
   /** Includes the warm-up, so that a stall at the start of the window does not raise it. */
   FASTEST_RESPONSE_NS("fastestResponseNs", "ns", Use.STORED),
+  /** The median response time of a log that does no work, right after the window. */
+  RESPONSE_FLOOR_NS("responseFloorNs", "ns", Use.STORED),
   OFFERED_PER_SECOND("offeredPerSecond", "commits/s", Use.EXPORTED),
   ACHIEVED_PER_SECOND("achievedPerSecond", "commits/s", Use.EXPORTED),
 

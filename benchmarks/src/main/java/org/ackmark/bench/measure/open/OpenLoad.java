@@ -18,7 +18,7 @@ public final class OpenLoad implements Load {
   private static final long SEND_TIMEOUT_NS = 2_000_000_000;
 
   /** A rate at which the sender still sleeps between records, but enough are soon sent. */
-  private static final long WARM_UP_PER_SECOND = 50_000;
+  static final long SLEEPING_PER_SECOND = 50_000;
 
   /** Moves no record, but runs the code of bursts in the warm-up. */
   private static final Bursts NO_BURSTS = new Bursts(10_000_000, 5_000_000, 2_000_000, 50);
@@ -45,7 +45,12 @@ public final class OpenLoad implements Load {
     public Load.Kind by(Ticker ticker, boolean puts) {
       Offer small =
           new Offer(
-              threads, Math.min(bound, 4 * FEW_WRITERS), arrival, WARM_UP_PER_SECOND, seed, bursts);
+              threads,
+              Math.min(bound, 4 * FEW_WRITERS),
+              arrival,
+              SLEEPING_PER_SECOND,
+              seed,
+              bursts);
       return new Load.Kind() {
         @Override
         public String name() {

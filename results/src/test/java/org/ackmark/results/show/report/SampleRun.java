@@ -256,6 +256,7 @@ public final class SampleRun {
             .cost(Samples.cost(Math.min(rate, capacity), 0.03))
             .latency(Samples.latency((long) p50Ns / 2))
             .metric("responseP50Ns", p50Ns)
+            .metric("responseFloorNs", 45_000)
             .metric("responseP99Ns", p50Ns * 4)
             .metric("responseP999Ns", p50Ns * 12)
             .metric("responseMaxNs", p50Ns * 30)

@@ -154,7 +154,9 @@ final class LoadChart extends Chart<LoadChart.Sweep> {
 
   @Override
   public Picture picture(List<Sweep> sweeps, AllRuns<Sweep> all) {
-    return Picture.of(2, sweeps.stream().map(sweep -> plot(sweep, all.style(sweep.name()))));
+    GeneratorFloor floor = GeneratorFloor.of(sweeps.stream().map(Sweep::curve).toList());
+    return floor.explainedIn(
+        Picture.of(2, sweeps.stream().map(it -> floor.under(plot(it, all.style(it.name()))))));
   }
 
   private static LinePlot plot(Sweep sweep, SeriesStyle style) {

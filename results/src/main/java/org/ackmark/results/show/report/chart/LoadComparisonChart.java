@@ -93,15 +93,18 @@ final class LoadComparisonChart extends Chart<LoadComparisonChart.Curves> {
   @Override
   public Picture picture(List<Curves> panels, AllRuns<Curves> all) {
     Curves curves = panels.getFirst();
-    return new Picture()
-        .legend(
-            curves.all.stream()
-                .map(it -> new LegendEntry(curves.style(it), false, key(it)))
-                .toList())
-        .plots(2, curves.statistics().stream().map(it -> plot(curves, it)).toList())
-        .note(workload(curves.all))
-        .note("Markers: median of the blocks. Bands: their range.")
-        .note("Dotted: the highest sustained rate.");
+    GeneratorFloor floor = GeneratorFloor.of(curves.all);
+    return floor.explainedIn(
+        new Picture()
+            .legend(
+                curves.all.stream()
+                    .map(it -> new LegendEntry(curves.style(it), false, key(it)))
+                    .toList())
+            .plots(
+                2, curves.statistics().stream().map(it -> floor.under(plot(curves, it))).toList())
+            .note(workload(curves.all))
+            .note("Markers: median of the blocks. Bands: their range.")
+            .note("Dotted: the highest sustained rate."));
   }
 
   private static String workload(List<LoadCurve> curves) {
