@@ -2,9 +2,11 @@
 """Times each command and each library call of the manual once, on a small input and on one ten times as large.
 
 A command whose time is a planned measurement is timed with --dry-run, or by what it takes beyond the planned time.
-`package` is left out, because its time is Maven's. Stored runs are copies of recorded ones with more blocks or other
-dates. The library calls are in LibraryCalls.java; they run in one JVM, after a pass that warms it up. `watch` needs
-root. Start the script in the root of a built checkout, which may be that of another commit.
+`package` and `quorum node` are left out: one waits for Maven, and the other never ends. Stored runs are copies of
+recorded ones with more blocks or other dates. The library calls are in LibraryCalls.java; they run in one JVM, after a
+pass that warms it up. `watch` needs root.
+
+Start the script in the root of a built checkout, which may be that of another commit.
 """
 
 import argparse
@@ -123,6 +125,7 @@ def cases(inputs: Inputs) -> Iterator[Case]:
     yield Case("quorum amnesia", lambda _: ["quorum", "amnesia", "--replicas", 3])
     yield Case("quorum run --dry-run", lambda _: ["quorum", "run", *plan])
     yield Case("tune --dry-run", lambda _: ["tune", "--slo", "p99<2ms", "--rate", "20k/s", *plan])
+    yield Case("crash --dry-run", lambda _: ["crash", "--class", "simulated", *plan])
     yield Case("check, beyond --time", lambda _: ["check", "etcd", *second, "--allow-busy"], planned_seconds=1)
     yield Case("probe, beyond --time", lambda _: ["probe", *second], planned_seconds=1)
     yield Case("run --dry-run", lambda n: ["run", "quick", "--writers", numbers(n), *plan], 4, "writer counts")
@@ -131,14 +134,10 @@ def cases(inputs: Inputs) -> Iterator[Case]:
         yield Case("watch, with dd's own time", lambda n: [
             "watch", "--out", inputs.new(), "--",
             "dd", "if=/dev/zero", f"of={inputs.new()}", "bs=4k", f"count={n}", "oflag=dsync"], 300, "writes")
-    yield Case("crash --class simulated", lambda n: [
-        "crash", "--class", "simulated", "--variant", "group", "--states", n, *data, "--out", inputs.new()],
-        30, "states")
     yield Case("quorum check", lambda n: ["quorum", "check", "--operations", n], 500, "operations")
     yield Case("quorum stale", lambda n: ["quorum", "stale", "--samples", n, "--after", "0us"], 20, "samples")
     yield Case("dump", lambda n: ["dump", inputs.segment(n)], 1000, "records")
     yield Case("report", lambda n: ["report", inputs.run("commits", n), "--out", inputs.new()], 6, "blocks")
-    yield Case("report --format text", lambda n: ["report", inputs.run("commits", n), "--format", "text"], 6, "blocks")
     yield Case("export", lambda n: ["export", inputs.run("commits", n), "--format", "benchfmt"], 6, "blocks")
     yield Case("compare, two runs", lambda n: [
         "compare", inputs.run("commits", n), inputs.run("commits", n, day=1)], 6, "blocks")

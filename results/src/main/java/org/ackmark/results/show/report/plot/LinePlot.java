@@ -192,21 +192,14 @@ public final class LinePlot implements Plot {
     });
   }
 
-  /** Shades the ground below a line, from the left edge to its last spot. There may be none. */
-  public LinePlot floor(String label, List<Spot> spots) {
-    if (covered(spots).isEmpty()) {
-      return this;
-    }
+  /** Shades the ground below a level, from the left edge to a value of x. */
+  public LinePlot floor(String label, double toX, double y) {
+    up.covering(y, y / 2); // leaves room for the label
     grounds.add(area -> {
       Frame frame = area.frame();
-      SvgPath outline =
-          SvgPath.from(frame.left(), frame.bottom())
-              .to(frame.left(), area.y(spots.getFirst().value()));
-      spots.forEach(it -> outline.to(area.x(it.x()), area.y(it.value())));
-      area.canvas().path("floor", outline.to(area.x(spots.getLast().x()), frame.bottom()));
+      double width = area.x(Math.min(toX, area.across().max())) - frame.left();
+      area.canvas().box("floor", frame.left(), area.y(y), width, frame.bottom() - area.y(y));
     });
-    // The lower end of the axis must leave room for the label.
-    spots.forEach(it -> up.covering(it.value() / 2));
     return add(area ->
         area.canvas().text("quiet", area.frame().left() + 6, area.frame().bottom() - 5, label));
   }
