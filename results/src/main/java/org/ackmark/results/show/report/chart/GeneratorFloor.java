@@ -1,5 +1,14 @@
 package org.ackmark.results.show.report.chart;
 
+import java.util.List;
+import org.ackmark.results.judge.answer.LoadCurve;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Quartiles;
+import org.ackmark.results.show.report.plot.LinePlot;
+import org.ackmark.results.show.report.plot.Picture;
+
 /**
  * The response time that the load generator showed for a log that does no work. Immutable.
  *
@@ -32,6 +41,7 @@ record GeneratorFloor(List<Observation> windows) {
     return windows.isEmpty()
         ? picture
         : picture.note(
-            "Floor: the p50 of a log that does no work, about %s.".formatted(Quantities.time(ns())));
+            "Floor: the p50 of a log that does no work, about %s."
+                .formatted(Quantities.time(ns())));
   }
 }
