@@ -8,9 +8,11 @@ import org.ackmark.bench.machine.FreePageReporting;
 import org.ackmark.bench.machine.KernelFiles;
 import org.ackmark.bench.machine.PageCache;
 import org.ackmark.bench.measure.Assignment;
+import org.ackmark.bench.measure.Load;
 import org.ackmark.bench.measure.Sample;
 import org.ackmark.bench.measure.Target;
 import org.ackmark.bench.measure.Trial;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.measure.WorkerLoop;
 import org.ackmark.bench.measure.open.OpenLoad;
@@ -32,7 +34,13 @@ public final class LoadMain {
   /** A compiler that holds a CPU for less than 1 % of the time can't reach the p99. */
   private static final double SETTLED_CORES = 0.01;
 
-  private static final int MAX_SETTLING_WINDOWS = 4;
+  static final int MAX_SETTLING_WINDOWS = 4;
+
+  /** Starts the threads of a new log, and lets it prepare its next segment. */
+  public static final WarmUp LEAD_IN = WarmUp.fixed(100_000_000);
+
+  /** How often a window is discarded, after only a lead-in, because the compiler worked in it. */
+  private static final int MAX_COLD_WINDOWS = 2;
 
   /**
    * One load to measure.
@@ -42,6 +50,8 @@ public final class LoadMain {
    * @param newFiles whether files were created or deleted for this load
    * @param mayRepeat whether the window is measured again if the system took memory away in it
    * @param settles whether whole windows extend the warm-up of a fresh JVM while it still compiles
+   * @param leadsIn whether a JVM that has run such a load needs only the {@link #LEAD_IN}. A window
+   *     in which it compiles nevertheless becomes part of the warm-up
    */
   public record Request(
       Assignment assignment,
@@ -51,15 +61,22 @@ public final class LoadMain {
       long likelyBytes,
       boolean newFiles,
       boolean mayRepeat,
-      boolean settles) {}
+      boolean settles,
+      boolean leadsIn) {}
 
   private final Request request;
+  private final Load.Kind kind;
+  private final boolean ledIn;
+
   private final Ticker ticker = new SystemTicker();
   private final List<WatchedDisk> watchedDisks =
       new ArrayList<>(); // of the measured logs, not of one that only warms up
 
   private LoadMain(Request request) {
+
     this.request = request;
+    this.kind = request.offer.by(ticker, request.puts);
+    this.ledIn = request.leadsIn && Trial.hasRun(request.assignment, kind);
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -71,8 +88,9 @@ public final class LoadMain {
     System.setProperty(Logs.LIKELY_BYTES, Long.toString(request.likelyBytes));
     FreePageReporting reporting = new FreePageReporting(KernelFiles.live());
     FreePageReporting.Mark started = reporting.mark();
-    try (Trial trial =
-        Trial.open(request.assignment, this::open, request.offer.by(ticker, request.puts()))) {
+    Assignment asked = request.assignment;
+    Assignment assignment = ledIn ? asked.withRules(asked.rules().withWarmUp(LEAD_IN)) : asked;
+    try (Trial trial = Trial.open(assignment, this::open, kind)) {
       List<OpenLoad> loads = trial.load().each().stream().map(OpenLoad.class::cast).toList();
       WatchedLoad watched = new WatchedLoad(request, ticker, loads, watchedDisks);
       FreePageReporting.Mark opened = reporting.mark();
@@ -86,12 +104,18 @@ public final class LoadMain {
         PageCache.dropClean(log.folder());
         opened = reporting.mark();
       }
-      if (trial.isCold() || request.newFiles) { // a cold JVM has deleted the logs of its warm-up
+      // The capacities of several logs share one wait, which the caller makes.
+      boolean waitsLater = request.offer.ratePerSecond() == 0 && request.mayRepeat;
+      // A cold JVM has deleted the logs of its warm-up.
+      if (!waitsLater && (trial.isCold() || request.newFiles)) {
         reporting.awaitReported(trial.isCold() ? opened : started);
       }
-      int spare = request.settles && trial.isCold() ? MAX_SETTLING_WINDOWS : 0;
+      // More replicas than before, or another setting, reach much code for the first time.
+      boolean settles = ledIn ? log.spec().replicas() > 1 : request.settles && trial.isCold();
+      int spare = settles ? MAX_SETTLING_WINDOWS : ledIn ? MAX_COLD_WINDOWS : 0;
+      double restingCores = ledIn ? WarmUpStats.MAX_COMPILER_CORES : SETTLED_CORES;
       LoadResult result = measure(trial, watched, loads);
-      for (; spare > 0 && stillCompiles(result); spare--) {
+      for (; spare > 0 && result.compiledAbove(restingCores); spare--) {
         result = measure(trial, watched, loads);
       }
       if (request.mayRepeat() && result.hadMemoryTaken()) {
@@ -102,19 +126,12 @@ public final class LoadMain {
     }
   }
 
-  private static boolean stillCompiles(LoadResult result) {
-    return result
-        .trial()
-        .warmth()
-        .map(WarmUpStats::compilerCores)
-        .filter(cores -> cores > SETTLED_CORES)
-        .isPresent();
-  }
-
   private LoadResult measure(Trial trial, WatchedLoad watched, List<OpenLoad> loads)
       throws IOException, InterruptedException {
-    loads.forEach(OpenLoad::beginWarmUp);
-    trial.measure(watched, request.assignment.rules().warmUp().lastIterationNs(), true);
+    if (!ledIn) { // else the meter's code is warm too
+      loads.forEach(OpenLoad::beginWarmUp);
+      trial.measure(watched, request.assignment.rules().warmUp().lastIterationNs(), true);
+    }
     loads.forEach(OpenLoad::endWarmUp);
     long[] beforeNs = trial.shards().stream().mapToLong(Target::writeBackNs).toArray();
     Sample sample = trial.measure(watched, request.windowNs, false);

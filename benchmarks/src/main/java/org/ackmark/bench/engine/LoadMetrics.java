@@ -127,8 +127,10 @@ public record LoadMetrics(
 
   private Optional<String> slowWriteBack() {
     long windowNs = result().readings().count(Metric.ACTIVE_NS);
+    // Half a second must show the same overload as a whole one.
+    long slackNs = Math.clamp(windowNs / 4, WRITE_BACK_SLACK_NS / 2, WRITE_BACK_SLACK_NS);
     return Optional.ofNullable(load.counts().get(WRITE_BACK))
-        .filter(ns -> ns > windowNs + WRITE_BACK_SLACK_NS)
+        .filter(ns -> ns > windowNs + slackNs)
         .map(ns ->
             "the device needed %s to write the records sent in %s"
                 .formatted(Quantities.time(ns), Quantities.exactTime(windowNs)));

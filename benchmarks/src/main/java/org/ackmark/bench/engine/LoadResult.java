@@ -47,6 +47,11 @@ public record LoadResult(
         || trial.warmth().filter(WarmUpStats::hadColdCache).isPresent();
   }
 
+  /** Returns whether the JIT compilers are known to have used more than so many cores. */
+  public boolean compiledAbove(double cores) {
+    return trial.warmth().map(WarmUpStats::compilerCores).filter(it -> it > cores).isPresent();
+  }
+
   /** Returns a copy which records that it replaces a window. */
   LoadResult asRepeat() {
     Map<String, Long> all = new HashMap<>(counts);

@@ -18,6 +18,7 @@ import org.ackmark.results.store.json.PlainJson;
  * @param capacityPerSecond stored with the observation; 0 if it was not measured
  * @param mayRepeat whether the window is measured again if the system took memory away in it
  * @param settles whether whole windows extend the warm-up of a fresh JVM while it still compiles
+ * @param leadsIn whether a JVM that has run such a load needs only {@link LoadMain#LEAD_IN}
  * @param endsJvm whether the worker ends with the window
  */
 public record RateLoop(
@@ -26,6 +27,7 @@ public record RateLoop(
     long capacityPerSecond,
     boolean mayRepeat,
     boolean settles,
+    boolean leadsIn,
     boolean endsJvm)
     implements Loop {
   @Override
@@ -69,8 +71,10 @@ public record RateLoop(
             window.room().likelyBytes() / point.log().shards(),
             ready.newFiles(),
             mayRepeat,
-            settles);
-    long loadNs = (mayRepeat ? 2 : 1) * (window.lengthNs() + offer.drainNs(window.lengthNs()));
+            settles,
+            leadsIn);
+    int windows = 1 + (mayRepeat ? 1 : 0) + (leadsIn ? LoadMain.MAX_SETTLING_WINDOWS : 0);
+    long loadNs = windows * (window.lengthNs() + offer.drainNs(window.lengthNs()));
     Worker.Answer answer =
         window
             .jvm()

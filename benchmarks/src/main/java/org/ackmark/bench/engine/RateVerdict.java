@@ -11,7 +11,9 @@ import java.util.Locale;
  * records or one second's worth of records, whichever is smaller.
  *
  * <p>Some records are always in flight, so the limit is never set below ten records or below 50 ms'
- * worth of records. Those that are still in transit, on a long link or a slow disk, do not count.
+ * worth of records. In a window of under a second that shrinks to as little as 25 ms, so that half
+ * a second shows the same overload as a whole one. Those that are still in transit, on a long link
+ * or a slow disk, do not count.
  *
  * @param ratePerSecond the target rate
  * @param offered number of records due in the window
@@ -24,7 +26,7 @@ record RateVerdict(long ratePerSecond, long offered, long acknowledged, long tra
   /** A log that acknowledges ten records at once always has up to ten in flight. */
   private static final long ALWAYS_ALLOWED = 10;
 
-  private static final long SHORT_PER_SECOND = 20; // 50 ms
+  private static final long SHORT_SHARE = 20; // 50 ms of a second
 
   /** Returns how many records were due but not acknowledged at the end. */
   long behind() {
@@ -38,7 +40,8 @@ record RateVerdict(long ratePerSecond, long offered, long acknowledged, long tra
   private long allowed() {
     long usual = Math.min(offered * LATE_PERCENT / 100, ratePerSecond);
     long chance = Math.round(3 * Math.sqrt((double) inTransit())); // of random arrivals
-    long late = Math.max(usual, Math.max(ratePerSecond / SHORT_PER_SECOND, chance));
+    long brief = Math.clamp(offered, ratePerSecond / 2, ratePerSecond) / SHORT_SHARE;
+    long late = Math.max(usual, Math.max(brief, chance));
     return Math.max(inTransit() + late, ALWAYS_ALLOWED);
   }
 

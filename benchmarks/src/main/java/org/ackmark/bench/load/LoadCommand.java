@@ -116,7 +116,7 @@ public final class LoadCommand extends RecordingCommand {
       names = "--time",
       defaultValue = "5s",
       description =
-          "Measure each rate for this long, in each block (default: 5s, or 1s without --rate;"
+          "Measure each rate for this long, in each block (default: 5s, or 500ms without --rate;"
               + " longer if a p99 needs it).")
   @Within(min = "100ms", max = "24h")
   private long duration;

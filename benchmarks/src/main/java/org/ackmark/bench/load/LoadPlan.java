@@ -13,6 +13,7 @@ import org.ackmark.bench.measure.ResourceNeeds;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.profile.LoadSubjects;
 import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Disturbance;
@@ -62,9 +63,6 @@ public record LoadPlan(
     implements LoadPlanBuilder.With {
   static final String BENCHMARK = org.ackmark.results.model.Point.LOAD;
 
-  /** How long the capacity is measured. */
-  static final long ESTIMATE_NS = 1_500_000_000;
-
   /** A rate is measured for at most this many times the given duration. */
   private static final int MAX_WINDOWS = 6;
 
@@ -77,16 +75,14 @@ public record LoadPlan(
   /** The fewest blocks of which the median ignores a stall. A curve has many rates to repeat. */
   private static final int CURVE_BLOCKS = 3;
 
-  /** The default time of a rate, and of a step of a curve. */
+  /** The default time of a rate. */
   static final long USUAL_NS = 5_000_000_000L;
 
-  private static final long STEP_NS = 1_000_000_000L;
+  /** A longer window would meet whatever the system does periodically again. */
+  private static final long MAX_REPEATED_NS = 10_000_000_000L;
 
   /** A lengthened window has a p99 from about 20 records per second on. */
   private static final long MAX_LENGTHENED_NS = 60_000_000_000L;
-
-  /** The share of the capacity from which windows grow no further. */
-  private static final double MAX_UTILISATION = 0.75;
 
   /** Begins a load in one block, on logs whose settings no option has changed. */
   public static LoadPlanBuilder on(SessionOptions session, Point workload, List<LogSpec> logs) {
@@ -122,7 +118,7 @@ public record LoadPlan(
    */
   LoadPlan interleaved(boolean tuned) {
     if (drawsCurve()) {
-      return withBlocks(CURVE_BLOCKS).withWindowNs(lengthens ? STEP_NS : windowNs);
+      return withBlocks(CURVE_BLOCKS).withWindowNs(lengthens ? StepLength.SHORTEST_NS : windowNs);
     }
     return (rows.size() > 1 || tuned) && !compares() ? withBlocks(COMPARED_BLOCKS) : this;
   }
@@ -218,23 +214,37 @@ public record LoadPlan(
         .windowNs(Math.clamp(arrivingNs((double) values, ratePerSecond), windowNs, longestNs));
   }
 
-  /**
-   * Returns how long to measure a step of a curve. The queue of a log with utilisation u takes
-   * about 1/(1-u)² records to forget its past, so its p99 needs so many times as many.
-   */
-  long stepNs(long ratePerSecond, long capacityPerSecond) {
-    double idle = 1 - Math.min(MAX_UTILISATION, (double) ratePerSecond / capacityPerSecond);
-    long steadyNs = arrivingNs(Slo.Statistic.P99.minCount() / (idle * idle), ratePerSecond);
-    return Math.max(
-        windowNs(ratePerSecond), lengthens ? Math.min(steadyNs, MAX_LENGTHENED_NS / 2) : 0);
-  }
-
   /** Returns how long to measure a rate in the search that follows a curve, and gives a verdict. */
   long searchNs(long ratePerSecond) {
     return (lengthens ? withWindowNs(USUAL_NS) : this).windowNs(ratePerSecond);
   }
 
-  private static long arrivingNs(double records, long ratePerSecond) {
+  /**
+   * Returns whether a window may be measured again. A log that recycles its files neither frees
+   * memory nor reads, so it is not to blame for that. But a limit on the maximum must see every
+   * stall.
+   */
+  boolean mayRepeat(Point point, long lengthNs) {
+    return point.log().recycles()
+        && point.scenario().running().isEmpty()
+        && lengthNs <= MAX_REPEATED_NS
+        && slo.filter(it -> it.statistics().contains(Slo.Statistic.MAX)).isEmpty();
+  }
+
+  /**
+   * Returns whether a warm JVM does without another warm-up. It costs less to repeat the few short
+   * windows in which the compiler works. A replica in another process may be new, though.
+   */
+  boolean leadsIn(Point point, long lengthNs) {
+    return warmUp.automatic()
+        && lengthNs < USUAL_NS
+        && mayRepeat(point, lengthNs)
+        && point.log().replication().stream()
+            .map(Replication::placement)
+            .allMatch(it -> it == Placement.ONE_PROCESS || it == Placement.LOOPBACK);
+  }
+
+  static long arrivingNs(double records, long ratePerSecond) {
     return (long) (1.1e9 * records / ratePerSecond);
   }
 

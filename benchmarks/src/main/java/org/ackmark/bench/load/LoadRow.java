@@ -3,6 +3,7 @@ package org.ackmark.bench.load;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
@@ -73,7 +74,9 @@ final class LoadRow {
     if (!ladder.includes(block, rate) || hasFailedUpTo(rate)) {
       return;
     }
-    trials.add(observer.observe(point.at(rate), capacity, plan.stepNs(rate, capacity)));
+    long syncNs = Objects.requireNonNullElse(observer.firstFloors().referenceP50Ns(), 0L);
+    long windowNs = new StepLength(plan, point, capacity, syncNs).ns(rate);
+    trials.add(observer.observe(point.at(rate), capacity, windowNs));
     if (block == 0) {
       ladder.ended(rate, trials.getLast().fate(slo).fellBehind());
     }

@@ -16,6 +16,7 @@ import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.engine.Runner;
 import org.ackmark.bench.input.Label;
 import org.ackmark.bench.measure.TrialResult;
+import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.BlockProbe;
@@ -34,6 +35,7 @@ import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Readings;
 import org.ackmark.results.model.Slo;
 import org.ackmark.results.show.table.TrialLine;
+import org.ackmark.wal.Variant;
 
 /**
  * Runs a load test at one target rate after another, and measures the disk's raw write-and-sync
@@ -42,6 +44,8 @@ import org.ackmark.results.show.table.TrialLine;
  * thread-safe.
  */
 public final class RateObserver implements AutoCloseable {
+  private static final int FEW_IN_FLIGHT = 16;
+
   private final BlockProbe probe;
   private final Recording recording;
   private final ProgressLine progress;
@@ -76,8 +80,8 @@ public final class RateObserver implements AutoCloseable {
   }
 
   /**
-   * Measures the capacity of a log with the largest number of records in flight. Returns 0 if the
-   * rates do not depend on it, and empty if the log can't be loaded; an observation then says why.
+   * Measures the capacity of a log in a closed loop. Returns 0 if the rates do not depend on it,
+   * and empty if the log can't be loaded; an observation then says why.
    */
   public OptionalLong capacity(Point row) throws IOException, InterruptedException {
     Optional<Observation> earlier = past.firstOf(row);
@@ -97,8 +101,9 @@ public final class RateObserver implements AutoCloseable {
       return OptionalLong.of(0);
     }
     progress.pause(title(row) + ": measuring its capacity");
+    Point saturated = saturated(row);
     TrialResult estimate =
-        windows.run(next(row.in(BackgroundPlace.ALONE)), LoadPlan.ESTIMATE_NS, 0, 0).result();
+        windows.run(next(saturated), StepLength.ofCapacityNs(row), 0, 0).result();
     recording.throwIfStopped();
     if (estimate.failure() != null) {
       keep(next(row).observation(row.log()).time(Instant.now(), 0).failed(estimate.failure()));
@@ -106,8 +111,23 @@ public final class RateObserver implements AutoCloseable {
     }
     Readings readings = estimate.readings();
     long capacity = Math.max(1, Math.round(readings.perSecond(readings.count(Metric.COMMITS))));
-    progress.note(PlanText.capacity(row, title(row), capacity));
+    progress.note(PlanText.capacity(saturated, title(row), capacity));
     return OptionalLong.of(capacity);
+  }
+
+  /**
+   * More records in flight do not speed up a log that syncs each of them. Every pause of its closed
+   * loop would only wait for thousands of syncs.
+   */
+  private static Point saturated(Point row) {
+    boolean syncsEach =
+        row.log()
+                .options()
+                .filter(it -> it.variant().policy() == Variant.Policy.PER_COMMIT)
+                .isPresent()
+            && row.log().replication().isEmpty();
+    long most = syncsEach ? (long) FEW_IN_FLIGHT * row.log().shards() : row.writers();
+    return row.in(BackgroundPlace.ALONE).with(Parameter.WRITERS, Math.min(most, row.writers()));
   }
 
   /** Each load is a block of its own. */
@@ -120,8 +140,7 @@ public final class RateObserver implements AutoCloseable {
   }
 
   public Floors firstFloors() throws IOException {
-    List<ProbePoint> first =
-        recording.probed().stream().filter(point -> point.block() == 0).toList();
+    List<ProbePoint> first = probe.taken().stream().filter(point -> point.block() == 0).toList();
     return first.isEmpty() ? before() : new Floors(first);
   }
 

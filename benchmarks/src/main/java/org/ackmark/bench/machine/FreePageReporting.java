@@ -42,7 +42,10 @@ public record FreePageReporting(KernelFiles files) {
     return KernelFiles.lines(files.proc().resolve("interrupts")).stream()
         .filter(line -> line.endsWith("reporting_vq"))
         .flatMap(line ->
-            Arrays.stream(line.strip().split("\\s+")).skip(1).takeWhile(it -> it.matches("\\d+")))
+            Arrays.stream(line.strip().split(" ", -1))
+                .skip(1)
+                .filter(word -> !word.isEmpty())
+                .takeWhile(word -> word.chars().allMatch(Character::isDigit)))
         .mapToLong(Long::parseLong)
         .sum();
   }

@@ -8,8 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringTokenizer;
 import java.util.stream.Stream;
 
 /**
@@ -122,7 +124,11 @@ public record KernelFiles(Path proc, Path sys) {
   /** Returns the numbers in a line of them; none if it holds anything else. */
   static long[] numbers(String line) {
     try {
-      return Stream.of(line.strip().split("\\s+", -1)).mapToLong(Long::parseLong).toArray();
+      // A regular expression would give the compiler work beside each measurement.
+      StringTokenizer words = new StringTokenizer(line);
+      long[] numbers = new long[words.countTokens()];
+      Arrays.setAll(numbers, _ -> Long.parseLong(words.nextToken()));
+      return numbers;
     } catch (NumberFormatException e) {
       return new long[0];
     }

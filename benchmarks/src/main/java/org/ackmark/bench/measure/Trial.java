@@ -113,6 +113,10 @@ public final class Trial implements AutoCloseable {
   public Sample measure(Load load, long durationNs, boolean warmUp)
       throws IOException, InterruptedException {
     begin(durationNs, warmUp);
+    if (!rules.warmUp().automatic() && !warmer.isCold()) {
+      // Opening the log and the meter gives the compiler work, which outlasts a brief warm-up.
+      log.awaitCompiler(System.nanoTime() + MAX_COMPILER_WAIT_NS);
+    }
     resume(load, durationNs);
     log.await(durationNs, () -> false);
     log.await(MAX_EXTENSION_NS, () -> !background.isUnfinished());

@@ -45,6 +45,7 @@ final class AlternativeSearch {
     order.sort(
         Comparator.comparing((Tuner it) -> !it.isPromising())
             .thenComparingInt(it -> -mayFail(it.leader().candidate().log())));
+    refineFirst(order);
     order.stream().skip(1).forEach(Tuner::dropRunnerUp);
     for (int i = 0; i < order.size(); i++) {
       long reservedNs = trials.reserveNs(order.size() - i - 1);
@@ -63,6 +64,15 @@ final class AlternativeSearch {
           tuners.size(), tuners.stream().skip(i).map(it -> it.start(model)).toList());
       tuners.get(i).search(helped);
       helped = Optional.of(tuners.get(i).leader().candidate());
+    }
+  }
+
+  /** An alternative behind one that clearly meets the objective needs only a verdict. */
+  private void refineFirst(List<Tuner> order) throws IOException, InterruptedException {
+    for (Tuner each : order) {
+      if (each.refine()) {
+        return;
+      }
     }
   }
 

@@ -23,7 +23,8 @@ import org.ackmark.wal.Level;
  *       magnitude. It begins with the values that helped elsewhere, if there are any.
  *   <li>Tries the other log variants with the best parameter values found so far.
  *   <li>Bisects the parameter ranges around the best configuration, and retests the top candidates,
- *       until results stop improving or time runs out.
+ *       until results stop improving or time runs out. If that configuration clearly meets the
+ *       objective, this step is left to the caller, who may prefer another quorum.
  * </ol>
  */
 final class KnobSearch {
@@ -48,6 +49,8 @@ final class KnobSearch {
   private final TimedTrials trials;
   private final TrialTable table;
   private final long ratePerSecond;
+  private final Set<Candidate> untried = new LinkedHashSet<>();
+  private final List<RuledOut> skipped = new ArrayList<>();
   private int rounds;
 
   KnobSearch(SearchSpace space, TimedTrials trials, TrialTable table, long ratePerSecond) {
@@ -58,35 +61,55 @@ final class KnobSearch {
   }
 
   /**
-   * Returns the finalists, the best first. Adds every other setting to {@code ruledOut}.
+   * Searches the knobs and variants. Returns whether it has left {@link #refine} to the caller.
    *
    * @param start the setting to try first
    */
-  List<Finalist> among(Candidates candidates, Candidate start, List<RuledOut> ruledOut)
-      throws IOException, InterruptedException {
+  boolean explore(Candidates candidates, Candidate start) throws IOException, InterruptedException {
     Candidate first = candidates.likeliest();
-    Set<Candidate> untried = new LinkedHashSet<>(List.of(start));
+    untried.add(start);
     untried.addAll(candidates.tried());
-    List<RuledOut> skipped = new ArrayList<>();
-    if (tryOnce(start)) {
-      for (Candidate named : candidates.tried()) {
-        if (named.equals(first) || named.inUse() || named.isForeign()) {
-          tryOnce(named);
-        }
-      }
-      sweep(start, space.knobs(start));
-      for (int i = 0; i < FIRST_ROUNDS; i++) {
-        round(probes(leader()));
-      }
-      if (start.log().replicas() > 1) {
-        refine(); // another variant would first spend the time of ten trials on its warm-up
-      }
-      untried.removeAll(table.tried());
-      tryOthers(untried, space.knobs(start), skipped);
-      refine();
-    } else {
+    if (!tryOnce(start)) {
       space.knobs(start).forEach(knob -> space.coarse(start, knob).forEach(table::skip));
+      return false;
     }
+    for (Candidate named : candidates.tried()) {
+      if (named.equals(first) || named.inUse() || named.isForeign()) {
+        tryOnce(named);
+      }
+    }
+    sweep(start, space.knobs(start));
+    for (int i = 0; i < FIRST_ROUNDS; i++) {
+      round(probes(leader()));
+    }
+    if (start.log().replicas() > 1 && !isClearlyMet()) {
+      refine(); // another variant would first spend the time of many trials on its warm-up
+    }
+    untried.removeAll(table.tried());
+    tryOthers(space.knobs(start));
+    if (isClearlyMet()) {
+      return true;
+    }
+    refine();
+    return false;
+  }
+
+  /**
+   * Returns whether each trial of the leader leaves the margin that a latency to plan for needs.
+   */
+  private boolean isClearlyMet() {
+    double margin = BoundVerdict.CLEAR * BoundVerdict.CLEAR;
+    return table.of(leader()).stream()
+        .allMatch(trial ->
+            trial.held()
+                && space
+                    .requirement()
+                    .terms()
+                    .allMatch(it -> it.allows(Math.round(margin * trial.ns(it.statistic())))));
+  }
+
+  /** Returns the finalists so far, the best first. Adds every other setting to {@code ruledOut}. */
+  List<Finalist> finalists(Candidates candidates, List<RuledOut> ruledOut) {
     List<Candidate> order = new ArrayList<>(table.ranking());
     simplerRival(order)
         .ifPresent(rival -> Collections.rotate(order.subList(1, order.indexOf(rival) + 1), 1));
@@ -95,7 +118,7 @@ final class KnobSearch {
     for (Candidate other : order.subList(finalists.size(), order.size())) {
       ruledOut.add(
           table.of(other).isEmpty()
-              ? RuledOut.untried(other, noTime(first, untried))
+              ? RuledOut.untried(other, noTime(candidates.likeliest()))
               : table.ruledOut(other));
     }
     ruledOut.addAll(skipped);
@@ -111,7 +134,7 @@ final class KnobSearch {
   }
 
   /** Says which budget would reach the untried settings, after the knobs of the first one. */
-  private String noTime(Candidate first, Set<Candidate> untried) {
+  private String noTime(Candidate first) {
     int ofKnobs =
         space.knobs(first).stream()
             .mapToInt(knob -> space.coarse(first, knob).size() + 2 * FIRST_ROUNDS)
@@ -164,21 +187,20 @@ final class KnobSearch {
     return candidate.options().groupDelayNs() < than.options().groupDelayNs();
   }
 
-  /** Tries each with the leader's values, and removes it from the set unless the time is up. */
-  private void tryOthers(Set<Candidate> others, List<SearchKnob> swept, List<RuledOut> skipped)
-      throws IOException, InterruptedException {
+  /** Tries each untried setting with the leader's values, as far as there is time. */
+  private void tryOthers(List<SearchKnob> swept) throws IOException, InterruptedException {
     Candidate model = leader();
-    for (Candidate start : List.copyOf(others)) {
+    for (Candidate start : List.copyOf(untried)) {
       Candidate other = space.like(start, model);
       if (losesToTheFloor(other)) {
         String sync = Quantities.time(space.facts().syncNs());
         skipped.add(RuledOut.untried(start, "waits for a sync, which alone takes " + sync));
-      } else if (tryOnce(other)) {
+      } else if ((trials.warmsUpCheaply(other) || !isClearlyMet()) && tryOnce(other)) {
         followUp(other, swept);
       } else {
         continue; // the next may need no warm-up
       }
-      others.remove(start);
+      untried.remove(start);
     }
   }
 
@@ -214,7 +236,8 @@ final class KnobSearch {
     return candidate.options().groupDelayNs() < table.ns(leader(), Slo.Statistic.P99);
   }
 
-  private void refine() throws IOException, InterruptedException {
+  /** Narrows down the best values of the knobs. Some setting must have had a trial. */
+  void refine() throws IOException, InterruptedException {
     int idleRounds = 0;
     while (idleRounds < MAX_IDLE_ROUNDS) {
       Candidate before = leader();

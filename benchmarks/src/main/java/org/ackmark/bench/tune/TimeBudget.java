@@ -108,7 +108,10 @@ record TimeBudget(Requirement requirement, long budgetNs, Scenario scenario) {
 
   /** Returns how long a load is measured: longer where few records arrive. */
   long windowNs(Stage stage, long ratePerSecond) {
-    long blockNs = Math.clamp(budgetNs / WINDOWS_PER_BUDGET, MIN_WINDOW_NS, MAX_WINDOW_NS);
+    // Several quorums share the budget, and each needs its own search and verification.
+    boolean shared = requirement.replicas().filter(it -> !it.alternatives().isEmpty()).isPresent();
+    long blockNs =
+        Math.clamp(budgetNs / WINDOWS_PER_BUDGET / (shared ? 2 : 1), MIN_WINDOW_NS, MAX_WINDOW_NS);
     long usualNs = stage == Stage.VERIFICATION ? blockNs : Math.max(MIN_WINDOW_NS, blockNs / 2);
     long values = Math.max(Statistic.P99.minCount(), requirement.bounds().minCount());
     long neededNs =

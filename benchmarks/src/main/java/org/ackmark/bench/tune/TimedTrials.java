@@ -34,6 +34,9 @@ final class TimedTrials implements SettingTrials {
   /** The speed of a machine changes, so only the latest loads predict the next. */
   private static final int RECENT_LOADS = 5;
 
+  /** A search for a mere improvement spends at most a tenth of the budget on one warm-up. */
+  private static final int BUDGET_PER_WARM_UP = 10;
+
   private final SettingTrials trials;
   private final TimeBudget budget;
   private final LongSupplier elapsedNs;
@@ -164,6 +167,11 @@ final class TimedTrials implements SettingTrials {
         : leftNs() / (later + 1) * later;
   }
 
+  /** Returns whether a setting is worth its warm-up even if another meets the objective. */
+  boolean warmsUpCheaply(Candidate candidate) {
+    return BUDGET_PER_WARM_UP * warmUpNs(candidate) <= budget.budgetNs();
+  }
+
   /** Returns whether another trial of the search leaves enough time for the verification. */
   boolean allowsSearch(Candidate candidate, long ratePerSecond) {
     // The first setting must be warmed up anyway. Another variant also needs time for its search.
@@ -191,7 +199,8 @@ final class TimedTrials implements SettingTrials {
             + 2 * warmUpsNs(untried)
             - searchLeftNs();
     long neededNs = budget.budgetNs() + (long) (missingNs / SEARCH_SHARE);
-    return Math.ceilDiv(neededNs, TimeUnit.MINUTES.toNanos(1));
+    long cheapNs = BUDGET_PER_WARM_UP * untried.stream().mapToLong(this::warmUpNs).max().orElse(0);
+    return Math.ceilDiv(Math.max(neededNs, cheapNs), TimeUnit.MINUTES.toNanos(1));
   }
 
   /** Returns how many loads of the verification fit after other work of {@code firstNs}. */

@@ -23,6 +23,7 @@ final class Tuner {
   private final TrialTable table;
   private final List<RuledOut> ruledOut = new ArrayList<>();
   private final List<Finalist> finalists = new ArrayList<>(); // the best first
+  private KnobSearch unrefined; // null unless the search has left its last step
 
   Tuner(Candidates candidates, TimedTrials trials) {
     this.requirement = candidates.space().requirement();
@@ -53,6 +54,20 @@ final class Tuner {
     finalists.addAll(
         requirement.ratePerSecond().isPresent() ? atGivenRate(helped) : atHighestRate());
     ruledOut.addAll(candidates.ruledOut());
+  }
+
+  /** Takes the last step of the search, and returns true, if that has left it; blocks meanwhile. */
+  boolean refine() throws IOException, InterruptedException {
+    if (unrefined == null) {
+      return false;
+    }
+    unrefined.refine();
+    ruledOut.clear();
+    finalists.clear();
+    finalists.addAll(unrefined.finalists(candidates, ruledOut));
+    ruledOut.addAll(candidates.ruledOut());
+    unrefined = null;
+    return true;
   }
 
   /** Returns the best setting of the search, like the next three methods only after it. */
@@ -136,8 +151,9 @@ final class Tuner {
   private List<Finalist> atGivenRate(Optional<Candidate> helped)
       throws IOException, InterruptedException {
     long ratePerSecond = requirement.ratePerSecond().orElseThrow();
-    return new KnobSearch(candidates.space(), trials, table, ratePerSecond)
-        .among(candidates, start(helped), ruledOut);
+    KnobSearch search = new KnobSearch(candidates.space(), trials, table, ratePerSecond);
+    unrefined = search.explore(candidates, start(helped)) ? search : null;
+    return search.finalists(candidates, ruledOut);
   }
 
   /** Raises the rates of all settings, then refines the winner's knobs at the rate it reached. */

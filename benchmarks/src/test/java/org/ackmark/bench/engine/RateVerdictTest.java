@@ -22,6 +22,9 @@ class RateVerdictTest {
     "1, 600, 590, false",
     "10000, 10000, 9500, false", // one second: 50 ms of records are in flight
     "10000, 10000, 9499, true",
+    "10000, 5000, 4750, false", // half a second shows the same overload of 5 %
+    "10000, 5000, 4749, true",
+    "10000, 1000, 750, false", // but 25 ms of records may always be in flight
   })
   void shouldMissARateThatIsOnePercentOrOneSecondBehind(
       long rate, long offered, long acknowledged, boolean missed) {

@@ -185,7 +185,8 @@ class LoadSessionIT {
             0,
             /* newFiles= */ false,
             /* mayRepeat= */ false,
-            /* settles= */ false);
+            /* settles= */ false,
+            /* leadsIn= */ false);
     try (Worker worker = Worker.of(LoadMain.class)) {
       return LoadResult.failed(worker.call(request, 0).failure());
     }

@@ -359,9 +359,7 @@ class LoadTextTest {
   void shouldMeasureALowRateUntilItHasAP99UnlessTheUserGaveATime() {
     LoadPlan byDefault = plan(Optional.empty()).withLengthens(true);
     assertEquals(22_000_000_000L, byDefault.windowNs(50));
-    assertEquals(22, byDefault.stepNs(50, 1_000_000) / 1_000_000_000);
-    assertEquals(8_800_000_000L, byDefault.stepNs(500, 1_000), "a busy queue needs more records");
-    assertEquals(5_000_000_000L, plan(Optional.empty()).stepNs(50, 100));
+    assertEquals(5_000_000_000L, plan(Optional.empty()).windowNs(50));
   }
 
   @Test

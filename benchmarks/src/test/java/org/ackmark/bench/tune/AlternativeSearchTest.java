@@ -136,6 +136,37 @@ class AlternativeSearchTest {
     assertTrue(first.options().groupDelayNs() > 0, first::title);
   }
 
+  private long searchedOn(int replicas) {
+    return machine.searched.stream().filter(it -> it.log().replicas() == replicas).count();
+  }
+
+  private boolean triedAnotherVariant() {
+    return machine.searched.stream().anyMatch(it -> it.options().variant() != Variant.GROUP);
+  }
+
+  @Test
+  void shouldRefineOnlyTheQuorumThatItRecommends() throws Exception {
+    machine.overheadS(1).model(AlternativeSearchTest::pausingHost);
+    tune("p99<50ms,10k/s", 5);
+    assertTrue(searchedOn(3) < searchedOn(5), machine.searched::toString);
+    assertEquals(5, machine.searched.getLast().log().replicas());
+
+    machine.elapsedNs = 0;
+    tune("p99<7500us,10k/s", 5); // five replicas come near it, and may fail the verification
+    assertEquals(3, machine.searched.getLast().log().replicas());
+  }
+
+  @Test
+  void shouldWarmUpAnotherVariantOnReplicasOnlyIfTheObjectiveNeedsIt() {
+    long budgetNs = TimeUnit.MINUTES.toNanos(3);
+    machine.overheadS(1).tune(candidates("p99<10ms,20k/s", "3"), budgetNs, Map.of());
+    assertFalse(triedAnotherVariant());
+
+    machine.elapsedNs = 0;
+    machine.tune(candidates("p99<500us,20k/s", "3"), budgetNs, Map.of());
+    assertTrue(triedAnotherVariant());
+  }
+
   @Test
   void shouldKeepTheDefaultSiblingsWhereTheyDoAsWell() throws Exception {
     machine.model(options -> pausingHost(SearchKnob.SIBLINGS.with(options, 0)));
