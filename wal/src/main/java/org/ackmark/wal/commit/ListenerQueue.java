@@ -236,6 +236,9 @@ public final class ListenerQueue {
     long upTo = ended == null ? reachedLsn.getAsLong() : Long.MAX_VALUE;
     int taken;
     while (size > 0 && (taken = take(upTo, ended != null)) > 0) {
+      if (ended == null && batch[0] instanceof GroupListener first) {
+        first.beginsGroup(batchLsns[taken - 1]);
+      }
       for (int i = 0; i < taken; i++) {
         boolean succeeds = ended == null || batchLsns[i] <= reachedLsn.getAsLong();
         tell(batch[i], batchLsns[i], succeeds ? null : ended);

@@ -17,9 +17,9 @@ import org.ackmark.wal.commit.Turnstile;
  * As a result, queue order can differ slightly from LSN order.
  *
  * <p>The first thread that receives an acknowledgement takes a lock, applies every write that is
- * durable or before its own, and publishes one new state. The other threads of a group commit find
- * their write applied, and take no lock; nor do readers. If applying fails, nothing is published,
- * and the next thread starts again.
+ * durable, acknowledged together with its own or before it, and publishes one new state. The other
+ * threads of a group commit find their write applied, and take no lock; nor do readers. If applying
+ * fails, nothing is published, and the next thread starts again.
  */
 final class ApplyQueue {
   /** In place of an LSN, until the log has returned. */
@@ -96,7 +96,7 @@ final class ApplyQueue {
     }
     if (visible.lsn() < lsn) {
       try (Turnstile _ = appliers.enter()) {
-        applyAcknowledged(lsn);
+        applyAcknowledged(lsn, write.groupEndLsn);
       }
     }
     if (!write.applied) {
@@ -120,14 +120,15 @@ final class ApplyQueue {
     }
   }
 
-  // Later writes count only if they are durable: a failure of the log revokes a lower level.
-  private synchronized void applyAcknowledged(long ownLsn) {
+  // The written LSN does not count: a failure of the log revokes it, and those writes would fail.
+  private synchronized void applyAcknowledged(long ownLsn, long groupEndLsn) {
     if (visible.lsn() >= ownLsn) {
       return;
     }
     applying = true;
     try {
-      publish(sort(ownLsn, Math.max(ownLsn, byWatermark ? log.durableLsn() : 0)));
+      long lastLsn = byWatermark ? Math.max(groupEndLsn, log.durableLsn()) : 0;
+      publish(sort(ownLsn, Math.max(ownLsn, lastLsn)));
     } catch (OutOfMemoryError e) { // a group needs both its old and its new entries at once
       prepared = visible;
       while (visible.lsn() < ownLsn) {
@@ -303,12 +304,13 @@ final class ApplyQueue {
         "lsn=" + lsn + ": another writer has appended to this log or truncated it");
   }
 
-  /** Once a write has entered, the queue's lock guards all but its LSN. */
+  /** Once a write has entered, the queue's lock guards all but its LSNs. */
   static final class PendingWrite {
     private final int recordBytes;
     private byte[][] cells;
     private PendingWrite next;
     private volatile long lsn = APPENDING;
+    private long groupEndLsn; // used only by the thread that acknowledges the write
 
     // set before a state with this write is visible
     private boolean applied;
@@ -325,6 +327,11 @@ final class ApplyQueue {
 
     long lsn() {
       return lsn;
+    }
+
+    /** Notes that the writes up to {@code lastLsn} are certain to be acknowledged with this one. */
+    void beginsGroup(long lastLsn) {
+      groupEndLsn = lastLsn;
     }
   }
 }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.ackmark.wal.AckListener;
 import org.ackmark.wal.CorruptLogException;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Wal;
 import org.ackmark.wal.WalClosedException;
 import org.ackmark.wal.WalCounters;
+import org.ackmark.wal.commit.GroupListener;
 import org.ackmark.wal.directory.FailStopDisk;
 import org.ackmark.wal.directory.ReplicaDirectory;
 import org.ackmark.wal.io.Disk;
@@ -252,7 +252,7 @@ public final class LogStore implements KeyValue {
   }
 
   /** The result of a write for which no thread waits. */
-  private final class Outcome implements AckListener {
+  private final class Outcome implements GroupListener {
     private final CompletableFuture<Boolean> stage = new CompletableFuture<>();
     private final ApplyQueue.PendingWrite write;
     private final long bytes;
@@ -278,6 +278,11 @@ public final class LogStore implements KeyValue {
         }
       }
       return stage;
+    }
+
+    @Override
+    public void beginsGroup(long lastLsn) {
+      write.beginsGroup(lastLsn);
     }
 
     @Override
