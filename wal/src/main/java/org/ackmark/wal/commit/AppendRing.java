@@ -31,6 +31,9 @@ final class AppendRing {
 
   private static final int PAGE_BYTES = 4096;
 
+  /** A small part of a processor's own cache. */
+  private static final int CACHED_BYTES = 64 << 10;
+
   /** Short compared with the time a group spends on the device, long compared with a claim. */
   private static final int SPINS_BEFORE_YIELD = 100;
 
@@ -57,6 +60,7 @@ final class AppendRing {
   private final PaddedLong tail = new PaddedLong();
   private final PaddedLong appendedLsn = new PaddedLong();
   private volatile boolean closed;
+  private long origin; // a position at index 0; only the draining thread changes it
 
   // written by the draining thread
   private final PaddedLong head = new PaddedLong();
@@ -89,6 +93,7 @@ final class AppendRing {
     Arrays.fill(slots, -1);
     oversized.clear();
     oversizedBytes.set(0);
+    origin = 0;
     tail.set(0);
     head.set(0);
     cursor.set(0);
@@ -144,7 +149,7 @@ final class AppendRing {
         return 0;
       }
       long position = tail.plain();
-      int index = (int) (position & (capacity - 1));
+      int index = index(position);
       if (index + entryBytes > capacity) { // does not fit before the end: continues at 0
         position += capacity - index;
         index = 0;
@@ -162,6 +167,10 @@ final class AppendRing {
       fault.thrown = e;
       throw e;
     }
+  }
+
+  private int index(long position) {
+    return (int) ((position - origin) & (capacity - 1));
   }
 
   /** Returns the LSN for a record that ends at {@code end}; 0 when the ring does not accept it. */
@@ -312,7 +321,7 @@ final class AppendRing {
   }
 
   int offset() {
-    return nextIsOversized() ? 0 : (int) (slot(cursorLsn.plain()) & (capacity - 1));
+    return nextIsOversized() ? 0 : index(slot(cursorLsn.plain()));
   }
 
   /** Moves past the next record; its space stays in use until {@link #release}. */
@@ -331,6 +340,19 @@ final class AppendRing {
     }
     releasedLsn.setRelease(cursorLsn.plain() - 1);
     head.setRelease(cursor.plain());
+    if (index(cursor.plain()) >= CACHED_BYTES) {
+      rewindIfEmpty();
+    }
+  }
+
+  /** If the log keeps up, its records then pass through the same memory, which stays cached. */
+  private void rewindIfEmpty() {
+    if (!hasClaimed() && claiming.compareAndSet(0, 1)) {
+      if (!hasClaimed()) {
+        origin = cursor.plain();
+      }
+      unlock();
+    }
   }
 
   private void releaseOversized() {
