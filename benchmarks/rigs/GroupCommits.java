@@ -20,7 +20,8 @@ import org.ackmark.wal.WalOptions;
  * is beyond such a limit, but its 95 % interval is not; more rounds then decide.
  *
  * <p>System properties: {@code against} (the wal jar of another build), {@code variant}, {@code
- * callers}, and {@code rounds} and {@code turnMs} (how often and how long each log is measured).
+ * callers}, {@code linger} (true: the plain log also waits for returning writers), and {@code
+ * rounds} and {@code turnMs} (how often and how long each log is measured).
  * group_commits.py runs it on emulated disks.
  */
 public final class GroupCommits {
@@ -63,6 +64,7 @@ public final class GroupCommits {
   /** The textbook: one thread writes and syncs whatever waits, as soon as the disk is free. */
   static final class PlainLog implements Log {
     private static final int FILE_BYTES = 32 << 20;
+    private static final boolean LINGERS = Boolean.getBoolean("linger");
 
     private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
     private final FileChannel file;
@@ -86,8 +88,14 @@ public final class GroupCommits {
           waiting.drainTo(group, bytes.capacity() / RECORD_BYTES - 1);
           offset += file.write(bytes.clear().limit(group.size() * RECORD_BYTES), offset);
           offset %= FILE_BYTES / 2;
+          long startNs = System.nanoTime();
           file.force(false);
+          long syncNs = System.nanoTime() - startNs;
+          int writers = group.size() + waiting.size();
           group.forEach(Runnable::run);
+          for (long endNs = System.nanoTime() + syncNs / 3; LINGERS && waiting.size() < writers && System.nanoTime() < endNs; ) {
+            Thread.onSpinWait();
+          }
         }
       } catch (InterruptedException closed) {
         file.close();

@@ -17,6 +17,10 @@ import java.io.IOException;
  * 2 ms, or the write would wait for a sync or for the next segment. With the same exceptions, it
  * also writes a record whose listener is added while it has none to call and the log is idle.
  *
+ * <p>If the listeners of recent groups made another thread commit again at once, as with an event
+ * loop, the completion thread may also wait for those commits and sync them. A listener that is
+ * added during a sync of this thread runs after that sync, even if its record is durable already.
+ *
  * <p>A listener may call every method of the log. It should not block, because every later listener
  * waits for it. An exception thrown by a listener goes to the completion thread's
  * uncaught-exception handler and the next listener runs as usual. {@link Wal#close} completes every

@@ -68,12 +68,15 @@ class JoinWindowTest {
       long lsn = wal.append(Harness.record(1, 1, 100));
       if (blocking) {
         Background.commit(wal, lsn).awaitBlocked();
-      } else {
-        wal.commit(lsn, (_, _) -> {});
+      } else { // from the syncing thread, it might pass for the commit of a listener
+        Background.start(() -> {
+          wal.commit(lsn, (_, _) -> {});
+          return null;
+        }).join();
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
+    } catch (Exception e) {
       throw new IllegalStateException(e);
     }
   }

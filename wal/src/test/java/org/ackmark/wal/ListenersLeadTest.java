@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.ackmark.wal.Harness.Background;
@@ -23,7 +25,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Listeners that append the next record: who syncs for them, and who when they are slow. */
+/** Listeners that append the next record, or have it appended: who syncs, also if they are slow. */
 @ParameterizedClass(name = "{0}")
 @EnumSource(names = {"GROUP", "MMAP_GROUP"})
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -40,6 +42,7 @@ class ListenersLeadTest {
   private final AtomicInteger notified = new AtomicInteger();
   private volatile boolean running = true;
   private volatile IOException failed;
+  private final ExecutorService eventLoop = Executors.newSingleThreadExecutor();
   private Wal wal;
 
   @BeforeEach
@@ -57,6 +60,7 @@ class ListenersLeadTest {
   void close() throws Exception {
     running = false;
     Harness.close(wal);
+    eventLoop.close();
     assertNull(failed);
   }
 
@@ -69,9 +73,19 @@ class ListenersLeadTest {
   private void next(long lsn, IOException failure) {
     notifier.set(Thread.currentThread());
     notified.incrementAndGet();
+    commitNext(failure, this::next);
+  }
+
+  private void nextOnEventLoop(long lsn, IOException failure) {
+    notifier.set(Thread.currentThread());
+    notified.incrementAndGet();
+    eventLoop.execute(() -> commitNext(failure, this::nextOnEventLoop));
+  }
+
+  private void commitNext(IOException failure, AckListener listener) {
     if (failure == null && running) {
       try {
-        wal.commit(append(), this::next);
+        wal.commit(append(), listener);
       } catch (WalClosedException e) {
         // the test was over before it could append
       } catch (IOException e) {
@@ -175,5 +189,47 @@ class ListenersLeadTest {
     wal.commit(Harness.append(wal, seed, 1, 100), (_, _) -> last.incrementAndGet());
 
     Harness.await("last=" + last, () -> last.get() == 1);
+  }
+
+  /** Returns once the completion thread has led several groups for the event loop. */
+  private void startEventLoop() throws Exception {
+    for (int i = 0; i < LOOPS; i++) {
+      wal.commit(append(), this::nextOnEventLoop);
+    }
+    awaitNotified(LOOPS);
+    Harness.await("the completion thread to lead", () -> syncsOf(notifier.get()) >= 10);
+  }
+
+  /** The event loop's commits do not call the committer, because they count on the stuck thread. */
+  @Test
+  void shouldSyncForAnEventLoopThoughAListenerBlocks() throws Exception {
+    startEventLoop();
+    CountDownLatch entered = new CountDownLatch(1);
+    CountDownLatch released = new CountDownLatch(1);
+    wal.commit(append(), (_, _) -> await(entered, released));
+    entered.await();
+
+    for (int i = 0; i < 30; i++) {
+      long lsn = append();
+      wal.commit(lsn, (_, _) -> {});
+      Harness.await("durable=" + wal.durableLsn(), () -> wal.durableLsn() >= lsn);
+    }
+
+    released.countDown();
+    awaitNotified(10 * LOOPS);
+  }
+
+  @Test
+  void shouldNotLeadForAnEventLoopOnceAListenerAsksForLessThanASync() throws Exception {
+    startEventLoop();
+    CountDownLatch early = new CountDownLatch(1);
+    wal.await(append(), Level.RECEIVED, (_, _) -> early.countDown());
+    early.await();
+    awaitNotified(2 * LOOPS); // a sync that the thread had begun
+    int own = syncsOf(notifier.get());
+
+    awaitNotified(20 * LOOPS);
+
+    assertEquals(own, syncsOf(notifier.get()), () -> "syncs=" + syncs);
   }
 }

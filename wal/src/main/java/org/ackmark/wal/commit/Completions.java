@@ -130,6 +130,11 @@ final class Completions {
     return listeners.awaits(level) || brief.awaits(level);
   }
 
+  /** Whether a listener is due that only the completion thread may call. */
+  boolean hasDueListener() {
+    return listeners.isReached();
+  }
+
   boolean isCurrent() {
     return Thread.currentThread() == thread;
   }

@@ -17,7 +17,8 @@ import org.ackmark.wal.Level;
  *   <li>If the log waits for blocking callers to return, the last of them becomes the leader,
  *       because it is already running.
  *   <li>If acknowledgement listeners append the next records, the thread that runs the listeners
- *       becomes the leader after it has called them all.
+ *       becomes the leader after it has called them all. So it does if they make another thread,
+ *       such as an event loop, append the records: it then waits for those awake.
  *   <li>In all other cases, or if the expected records do not arrive in time, the background
  *       committer thread becomes the leader. It also leads every group that {@link GroupDelay}
  *       holds back.
@@ -58,6 +59,7 @@ final class GroupCommit implements CommitPolicy {
   private volatile boolean inline; // whether listeners add the next listeners
   private volatile boolean awaitsWriters; // otherwise the window is only for calling listeners
   private volatile boolean spins; // whether the committer waits out the window awake
+  private volatile boolean relays; // whether the completion thread does, after the listeners
 
   GroupCommit(LogCore core) {
     this.core = core;
@@ -69,7 +71,7 @@ final class GroupCommit implements CommitPolicy {
             "ackmark-committer",
             this::hasWork,
             this::leadNext,
-            () -> progress.completions().isBatched() || wokeThreads ? 0 : SPIN_NS,
+            () -> progress.completions().isBatched() || wokeThreads || relays ? 0 : SPIN_NS,
             window::pollIntervalNs);
     progress.completions().afterListeners(this::leadAfterListeners);
   }
@@ -154,6 +156,10 @@ final class GroupCommit implements CommitPolicy {
 
   /** Runs on the completion thread, which is running and has no more listeners to call. */
   private void leadAfterListeners() {
+    if (relays && window.isOpen()) {
+      leadWhenWritersReturn();
+      return;
+    }
     if (!window.isOpen() || !listenersMayLead() || !isWanted()) {
       if (window.isOpen() && !awaitsWriters && !progress.completions().isReady()) {
         window.end();
@@ -169,11 +175,7 @@ final class GroupCommit implements CommitPolicy {
     }
     try {
       boolean leads = !awaitsWriters || window.isComplete(commits.get());
-      if (leads && window.isAwaited() && progress.waiters().isEmpty()) {
-        window.relax(); // only a listener that blocks keeps this thread from coming here again
-      } else {
-        alertCommitter();
-      }
+      relaxCommitterIf(leads && window.isAwaited());
       if (leads) {
         window.end();
         lead(Long.MAX_VALUE, core.options().groupCapBytes());
@@ -189,9 +191,51 @@ final class GroupCommit implements CommitPolicy {
     }
   }
 
+  /** If the committer led, it would have to wake the completion thread after each sync. */
+  private void leadWhenWritersReturn() {
+    if (progress.completions().isReady()) {
+      return; // this thread comes here again, after those listeners
+    }
+    if (!leading.compareAndSet(false, true)) {
+      window.end();
+      callCommitter();
+      return;
+    }
+    try {
+      long writtenBytes = gather();
+      window.end(); // first, so that a listener is either seen below or calls the committer
+      boolean leads = isWanted() && isCompletionThreadFree();
+      relaxCommitterIf(leads);
+      if (leads) {
+        lead(Long.MAX_VALUE, core.options().groupCapBytes() - writtenBytes);
+      }
+    } catch (IOException e) {
+      // the log has failed, and every waiting thread knows
+    } finally {
+      leading.set(false);
+    }
+    progress.announce();
+    if (hasWork()) {
+      committer.signal();
+    }
+  }
+
+  private boolean isCompletionThreadFree() {
+    return progress.completions().awaitsOnly(Level.SYNCED) && !progress.completions().isReady();
+  }
+
   /** A listener for a lower level would have to wait while the completion thread syncs. */
   private boolean listenersMayLead() {
     return inline && progress.completions().awaitsOnly(Level.SYNCED);
+  }
+
+  /** Once the completion thread leads, only a listener that blocks keeps it from leading again. */
+  private void relaxCommitterIf(boolean completionThreadLeads) {
+    if (completionThreadLeads && progress.waiters().isEmpty()) {
+      window.relax();
+    } else {
+      alertCommitter();
+    }
   }
 
   private void alertCommitter() {
@@ -206,6 +250,9 @@ final class GroupCommit implements CommitPolicy {
       return; // a caller has just begun to lead its own group
     }
     try {
+      if (relays) {
+        var _ = window.alert(); // a listener may be blocked, so this thread must keep the deadlines
+      }
       long writtenBytes = gather();
       window.end(false);
       lead(Long.MAX_VALUE, core.options().groupCapBytes() - writtenBytes);
@@ -248,25 +295,35 @@ final class GroupCommit implements CommitPolicy {
     }
     boolean callsListeners = listenersMayLead() && progress.completions().isReady();
     // Blocked threads need this processor to come back.
-    boolean spinsNow = waits && !blocked && !callsListeners;
-    if (awaitsWriters != waits || spins != spinsNow) {
+    boolean awake = (waits || writers.doesLoneWriterReturn()) && !blocked && !callsListeners;
+    boolean relaysNow = awake && mayRelay();
+    boolean spinsNow = awake && waits && !relaysNow;
+    if (awaitsWriters != waits || spins != spinsNow || relays != relaysNow) {
+      relays = relaysNow;
       awaitsWriters = waits;
       spins = spinsNow;
     }
-    if (!waits && !callsListeners) {
+    if (!waits && !callsListeners && !relaysNow) {
       return;
     }
     long limitNs = Math.max(syncNs, linger.budgetNs());
-    long waitNs = waits ? writers.beginWait(limitNs) : 0;
+    long waitNs = waits ? writers.beginWait(limitNs) : ReturningWriters.LONE_RETURN_NS;
     if (callsListeners) {
       waitNs = limitNs; // the completion thread ends it sooner
-    } else if (spinsNow) {
+    } else if (waits && awake) {
       waitNs = Math.min(waitNs, linger.spinBudgetNs(acknowledged));
     }
     window.begin(writers.expectedCount(), nowNs + waitNs);
     if (!spinsNow && !window.isWatched()) {
       committer.signal();
     }
+  }
+
+  /** Only the committer may wait for a delay, and it calls brief listeners itself. */
+  private boolean mayRelay() {
+    return !delay.isSet()
+        && progress.completions().hasDueListener()
+        && progress.completions().awaitsOnly(Level.SYNCED);
   }
 
   /** The commits that the sync acknowledges. */
@@ -305,7 +362,7 @@ final class GroupCommit implements CommitPolicy {
   }
 
   private boolean areListenersReturning() {
-    return spins
+    return (spins || relays && isCompletionThreadFree())
         && window.isAwaited()
         && !window.isComplete(commits.get())
         && progress.waiters().isEmpty();
@@ -327,7 +384,7 @@ final class GroupCommit implements CommitPolicy {
     if (inline != inlineNow) {
       inline = inlineNow;
     }
-    if (inlineNow && level == Level.SYNCED && window.isOpen() && !spins) {
+    if ((inlineNow || relays) && level == Level.SYNCED && window.isOpen() && !spins) {
       return; // the completion thread leads after the other listeners, or the committer does
     }
     if (!spins) {

@@ -4,10 +4,10 @@ package org.ackmark.wal.commit;
  * A short wait between two group commits. It gives the writers whose records were just acknowledged
  * time to submit new records and join the next group. If the writers are blocking threads, the last
  * thread to submit a record writes and syncs the next group. If the writers use listeners, the wait
- * ends when all listeners have been called; if those hand their work to another thread, the
- * committer spins until it is done. If some writers have not submitted a record by the deadline,
- * the background committer thread writes and syncs the group. The committer polls for the deadline,
- * so that it does not have to be woken for every group.
+ * ends when all listeners have been called; if those hand their work to another thread, the thread
+ * that called them spins until it is done. If some writers have not submitted a record by the
+ * deadline, the background committer thread writes and syncs the group. The committer polls for the
+ * deadline, so that it does not have to be woken for every group.
  *
  * <p>The thread that performed the sync starts the wait by opening the window. Any thread may close
  * it or read its state.

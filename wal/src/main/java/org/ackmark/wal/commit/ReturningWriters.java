@@ -28,9 +28,13 @@ public final class ReturningWriters {
   /** Giving up sooner saves little, and misses a writer whose processor was asleep. */
   private static final int MAX_PARTS_OF_SYNC = 8;
 
+  /** Time to wake two threads, one after the other. */
+  static final long LONE_RETURN_NS = 200_000;
+
   private int pauseSyncs = BUSY_SYNCS;
   private int syncsUntilTrial = BUSY_SYNCS;
   private int credit;
+  private int loneCredit; // rises with each sync for a single writer that had returned at once
   private double returnNs; // the usual wait for all writers; 0 if it is not known
 
   // The last sync, and the group after it. Counts are of all commits since the log was opened.
@@ -45,6 +49,11 @@ public final class ReturningWriters {
   /** Whether the writers are known to return, or it is time to try. */
   public boolean doReturn() {
     return syncsUntilTrial == 0;
+  }
+
+  /** Whether the log has a single writer, which commits again within {@link #LONE_RETURN_NS}. */
+  boolean doesLoneWriterReturn() {
+    return loneCredit >= BUSY_SYNCS;
   }
 
   /** The count of commits once the writers of the last sync have returned. */
@@ -82,6 +91,13 @@ public final class ReturningWriters {
     } else if (!doReturn()) {
       boolean shared = served + duringSync > 1;
       syncsUntilTrial = shared ? syncsUntilTrial - 1 : Math.max(syncsUntilTrial, BUSY_SYNCS);
+    }
+    if (served != 1 || duringSync != 0) {
+      loneCredit = 0;
+    } else if (beganNs - syncedNs < LONE_RETURN_NS) {
+      loneCredit = Math.min(loneCredit + 1, MAX_CREDIT);
+    } else {
+      loneCredit /= 2;
     }
     limitNs = 0;
     groupSize = served;

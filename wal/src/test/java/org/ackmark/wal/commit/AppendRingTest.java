@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.foreign.Arena;
+import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.ackmark.wal.Seeds;
 import org.ackmark.wal.WalOptions;
 import org.ackmark.wal.format.EntryHeader;
 import org.junit.jupiter.api.Tag;
@@ -80,5 +84,30 @@ class AppendRingTest {
     assertFalse(ring.hasClaimed());
     assertEquals(1, ring.offer(ByteBuffer.allocate(bytes)));
     assertTrue(ring.hasNext());
+  }
+
+  @Test
+  void shouldOverwriteNoWaitingRecordWhenItBeginsAgain() {
+    AppendRing ring = new AppendRing(256 << 10, 0);
+    SplittableRandom random = new SplittableRandom(Seeds.of(AppendRingTest.class));
+    int begunAgain = 0;
+    for (int round = 0, end = 0; round < 2000; round++) {
+      for (int left = random.nextInt(40); left > 0; left--) {
+        ByteBuffer record = ByteBuffer.allocate(Long.BYTES + random.nextInt(8000));
+        var _ =
+            ring.offer(record.order(ByteOrder.nativeOrder()).putLong(0, ring.appendedLsn() + 1));
+      }
+      for (int left = random.nextInt(50); left > 0 && ring.hasNext(); left--) {
+        int at = ring.offset();
+        assertEquals(ring.nextLsn(), EntryHeader.lsn(ring.memory(), at));
+        assertEquals(
+            ring.nextLsn(), ring.memory().get(ValueLayout.JAVA_LONG, at + EntryHeader.BYTES));
+        begunAgain += at < end && end < 128 << 10 ? 1 : 0;
+        end = at + EntryHeader.entryBytes(EntryHeader.payloadBytes(ring.memory(), at));
+        ring.advance(end - at);
+      }
+      ring.release();
+    }
+    assertTrue(begunAgain > 10, "vacuous: begunAgain=" + begunAgain);
   }
 }

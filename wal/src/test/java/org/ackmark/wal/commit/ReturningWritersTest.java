@@ -1,5 +1,6 @@
 package org.ackmark.wal.commit;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -184,5 +185,23 @@ class ReturningWritersTest {
 
     log.closed(16).run();
     assertTrue(log.closed(16).run().commitsPerSync() > 0.9 * 16);
+  }
+
+  private static boolean doesLoneWriterReturn(long gapNs, int served) {
+    ReturningWriters writers = new ReturningWriters();
+    long nowNs = 0;
+    for (long count = served; count <= 100L * served; count += served) {
+      writers.groupBegins(count, nowNs += gapNs);
+      writers.groupSynced(count, served, nowNs += SYNC_NS);
+    }
+    return writers.doesLoneWriterReturn();
+  }
+
+  /** A thread would spin in vain after each sync. */
+  @Test
+  void shouldExpectNoLoneWriterThatPausesOrHasCompany() {
+    assertTrue(doesLoneWriterReturn(ReturningWriters.LONE_RETURN_NS / 2, 1));
+    assertFalse(doesLoneWriterReturn(2 * ReturningWriters.LONE_RETURN_NS, 1));
+    assertFalse(doesLoneWriterReturn(ReturningWriters.LONE_RETURN_NS / 2, 2));
   }
 }

@@ -6,11 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import org.ackmark.wal.Guarantee;
 import org.ackmark.wal.Level;
 import org.ackmark.wal.Variant;
+import org.ackmark.wal.Wal;
 import org.ackmark.wal.sim.CrashClass;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -122,5 +127,48 @@ class AcknowledgementLevelTest {
     Machine machine = Machine.simulated(Variant.MEMORY);
     assertThrows(IllegalArgumentException.class, () -> open(machine, Level.WRITTEN));
     assertFalse(StoreOptions.MANUAL.level().isPresent());
+  }
+
+  /** All are written when the first stage runs, but the failure revokes what is not told yet. */
+  @Test
+  void shouldShowWrittenPutsTogetherButNoneWhoseStageFails() throws Exception {
+    Machine machine = Machine.simulated(Variant.BUFFERED);
+    Wal log = machine.opener().open(machine.disk(), 0);
+    LogStore store = LogStore.open(machine.disk(), (_, _) -> log, StoreOptions.MANUAL);
+    Semaphore entered = new Semaphore(0);
+    Semaphore released = new Semaphore(0);
+    Runnable pause =
+        () -> {
+          entered.release();
+          released.acquireUninterruptibly();
+        };
+    store.put(A, ONE);
+    log.commit(1, (_, _) -> pause.run());
+    entered.acquire();
+    List<CompletableFuture<Boolean>> puts = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      puts.add(store.putAsync(Bytes.utf8("k" + i), ONE).toCompletableFuture());
+    }
+    var _ = puts.getFirst().thenRun(pause);
+    log.commit(log.appendedLsn());
+    released.release();
+    entered.acquire();
+    long visibleLsn = store.visibleLsn();
+
+    machine
+        .simDisk()
+        .hook(_ -> {
+          throw new IllegalStateException("planned");
+        });
+    assertThrows(IOException.class, store::sync);
+    machine.simDisk().hook(_ -> {});
+    released.release();
+    assertThrows(IOException.class, store::close);
+
+    assertTrue(visibleLsn > 2, "each put was applied alone");
+    assertTrue(puts.getLast().isCompletedExceptionally());
+    assertEquals(visibleLsn, store.visibleLsn());
+    assertEquals(
+        visibleLsn - 1, puts.stream().filter(it -> it.state() == Future.State.SUCCESS).count());
   }
 }
