@@ -36,14 +36,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Runs JMH once, with one warm-up iteration and one measured iteration, in either a newly forked
- * JVM or a reused JVM. JMH's result and its console output are written to separate files. The
- * caller blocks until JMH has finished.
+ * Runs JMH once, with at most one warm-up iteration and one measured iteration, in either a newly
+ * forked JVM or a reused JVM. JMH writes its result to a file. The caller blocks until JMH has
+ * finished.
  *
  * @param likelyBytes the expected total size of the records, so that a third-party log can prepare
  *     enough space
  */
-record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes) {
+record JmhFork(ArmHost host, Path resultFile, long likelyBytes) {
   /** JMH would interrupt a long warm-up. The watchdog and the worker end a trial that is stuck. */
   private static final String ITERATION_TIMEOUT = "24hr";
 
@@ -86,9 +86,10 @@ record JmhFork(ArmHost host, Path resultFile, Path outputFile, long likelyBytes)
     words.addAll(List.of("-si", Boolean.toString(assignment.turns() == null)));
     words.addAll(List.of("-prof", MeterProfiler.class.getName()));
     words.addAll(List.of("-rf", "json", "-rff", resultFile.toString()));
-    words.addAll(List.of("-o", outputFile.toString()));
+    words.addAll(List.of("-v", "SILENT"));
     if (!point.benchmark().needsFiles()) {
-      words.addAll(List.of("-wi", "1", "-w", time(assignment.rules().warmUp().lastIterationNs())));
+      words.addAll(List.of("-wi", assignment.rules().rehearsed() ? "0" : "1"));
+      words.addAll(List.of("-w", time(assignment.rules().lastIterationNs())));
       words.addAll(List.of("-i", "1", "-r", time(measuredNs)));
     }
     return words;

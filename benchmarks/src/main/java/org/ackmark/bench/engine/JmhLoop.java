@@ -21,10 +21,10 @@ public record JmhLoop(
     Window window = ready.window();
     PlannedObservation subject = window.subject();
     Path resultFile = parts.file(subject.fileName() + ".part");
-    Path outputFile = parts.file(subject.fileName() + ".txt");
+
     Long beforeNs = pulse == null ? null : pulse.p50Ns();
     TrialResult result =
-        new JmhFork(window.jvm(), resultFile, outputFile, window.room().likelyBytes())
+        new JmhFork(window.jvm(), resultFile, window.room().likelyBytes())
             .run(
                 subject.point(),
                 ready.assignment(!rehearsal),

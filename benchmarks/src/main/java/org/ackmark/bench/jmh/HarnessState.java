@@ -88,7 +88,7 @@ class HarnessState {
     }
     trial = Trial.open(assignment, opener, loop);
     // Its messages make the compiler discard code, so it comes as early as warm code allows.
-    forecastIsDue = !rules.warmUp().automatic();
+    forecastIsDue = !rules.warmUp().automatic() && !rules.rehearsed();
     if (!forecastIsDue) {
       trial.forecast();
     }

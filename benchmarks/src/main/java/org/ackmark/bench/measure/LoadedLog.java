@@ -36,27 +36,34 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
   private final Watchdog watchdog;
   private final AtomicLong commits;
   private final ByteLimit warmUpLimit;
+  private final MeasuredDirectory directory;
   private final UsageCounter device;
   private final Optional<SyncCounter> syncs;
   private final long loggedAtStart;
   private final long onDeviceAtStart;
   private ShardLoads load; // null until one is chosen
   private long completedAtStart;
+  private CompilerTime polled; // a compiler that has rested since then needs no further wait
+  private long polledAtNs;
   private Readings lone = new Readings();
 
-  private LoadedLog(Targets shards, WriterGroup group, Watchdog watchdog, AtomicLong commits) {
+  private LoadedLog(Targets shards, WriterGroup group, Watchdog watchdog, AtomicLong commits)
+      throws InterruptedException {
     this.shards = shards;
     this.target = shards.first();
     this.group = group;
     this.watchdog = watchdog;
     this.commits = commits;
     this.warmUpLimit = ByteLimit.of(target.assignment(), target.spec(), true);
-    Path directory = Path.of(target.assignment().log().directory());
-    this.device = UsageCounter.of(MeasuredDirectory.of(directory));
+    this.directory = MeasuredDirectory.of(Path.of(target.assignment().log().directory()));
+    this.device = UsageCounter.of(directory);
     this.syncs =
-        SyncCounter.of(directory, KernelFiles.live()).filter(_ -> target.syncsEachCommit());
+        target.syncsEachCommit()
+            ? SyncCounter.of(directory.path(), KernelFiles.live())
+            : Optional.empty();
     this.loggedAtStart = shards.loggedBytes();
     this.onDeviceAtStart = device.deviceBytes().orElse(0);
+    pollCompiler();
   }
 
   /**
@@ -127,6 +134,10 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
 
   Target target() {
     return target;
+  }
+
+  MeasuredDirectory directory() {
+    return directory;
   }
 
   WriterGroup group() {
@@ -237,15 +248,20 @@ final class LoadedLog implements WarmUpRounds.Subject, AutoCloseable {
 
   @Override
   public void awaitCompiler(long deadlineNs) throws InterruptedException {
-    CompilerTime before = compilerTime();
-    boolean busy = true;
-    while (busy && nowNs() < deadlineNs) {
-      sleep(COMPILER_POLL_NS);
-      CompilerTime now = compilerTime();
-      CompilerTime used = now.since(before);
-      busy = used.runningNs() + used.waitingNs() > COMPILER_POLL_NS / 4;
-      before = now;
+    while (nowNs() < deadlineNs) {
+      sleep(polledAtNs + COMPILER_POLL_NS - nowNs());
+      CompilerTime before = polled;
+      pollCompiler();
+      CompilerTime used = polled.since(before);
+      if (used.runningNs() + used.waitingNs() <= COMPILER_POLL_NS / 4) {
+        return;
+      }
     }
+  }
+
+  private void pollCompiler() throws InterruptedException {
+    polled = compilerTime();
+    polledAtNs = nowNs();
   }
 
   @Override

@@ -4,7 +4,6 @@ import com.sun.management.ThreadMXBean;
 import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -66,9 +65,9 @@ final class Meter {
     this.syncs = loaded.syncs();
     this.lone = loaded.lone();
     this.log = target.assignment().log();
-    this.directory = MeasuredDirectory.of(Path.of(log.directory()));
+    this.directory = loaded.directory();
     this.device = UsageCounter.of(directory);
-    this.usage = UsageMeter.of(target.assignment(), sharesDisk);
+    this.usage = UsageMeter.of(target.assignment(), device, sharesDisk);
   }
 
   /** Begins an iteration; {@code fault} says whether a replica is slowed or stopped in it. */

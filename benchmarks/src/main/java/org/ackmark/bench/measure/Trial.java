@@ -149,9 +149,8 @@ public final class Trial implements AutoCloseable {
     warmth = warmer.warmth();
     outage = replicas == null || warmUp ? null : replicas.outage(durationNs).orElse(null);
     meter.begin(warmUp ? limit.times(warmer.lastByteShare()) : limit, durationNs, outage != null);
-    if (rules.warmUp().automatic()
-        ? warmUp || assignment.turns() == null
-        : rules.rehearsed() && rules.minOperations() > 0 && !warmUp) {
+    if (rules.rehearsed()
+        || (rules.warmUp().automatic() && (warmUp || assignment.turns() == null))) {
       log.awaitCompiler(System.nanoTime() + MAX_COMPILER_WAIT_NS); // for the meter's own code
     }
     if (outage != null) {

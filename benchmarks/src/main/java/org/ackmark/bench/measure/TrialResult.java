@@ -60,6 +60,15 @@ public record TrialResult(
                 + (readings.count(Metric.ENDED_AT_BYTES) == 1 ? "bytes" : "time"));
   }
 
+  /** Returns whether the trial gave the JIT compiler no work, although it ran often enough. */
+  public boolean isWarm() {
+    double usedCores =
+        readings.has(Metric.SPARE_CORES)
+            ? readings.get(Metric.CORES) - readings.get(Metric.SPARE_CORES)
+            : Double.POSITIVE_INFINITY;
+    return warmth().filter(it -> it.warmedUp(usedCores)).isPresent();
+  }
+
   /** Returns the evidence about the JIT compiler; empty for a single shot. */
   public Optional<WarmUpStats> warmth() {
     return WarmUpStats.of(readings);

@@ -63,6 +63,14 @@ public record TrialRules(
     return withMinOperations(operations).withRehearsed(true);
   }
 
+  /**
+   * Returns the length of the warm-up's last part, which is metered like a window to warm that code
+   * too; 0 for a rehearsed trial, which has none.
+   */
+  public long lastIterationNs() {
+    return rehearsed ? 0 : warmUp.lastIterationNs();
+  }
+
   /** Returns whether a window without a snapshot would overstate a bounded store's rate. */
   public static boolean needsSnapshot(int writers, long valueBytes) {
     return writers > 1 && valueBytes > SMALL_STORE_BYTES;

@@ -1,10 +1,8 @@
 package org.ackmark.bench.measure;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
-import org.ackmark.bench.machine.MeasuredDirectory;
 import org.ackmark.bench.machine.Usage;
 import org.ackmark.bench.machine.UsageCounter;
 import org.ackmark.bench.process.DirectoryTrees;
@@ -41,14 +39,13 @@ final class UsageMeter {
   }
 
   /** Returns the meter for a log that is open, so that the processes of its replicas exist. */
-  static UsageMeter of(Assignment assignment, boolean sharesDisk) {
+  static UsageMeter of(Assignment assignment, UsageCounter own, boolean sharesDisk) {
     MeasuredLog log = assignment.log();
     Replication replication = log.replication();
     if (sharesDisk || (replication != null && replication.placement() == Placement.HOSTS)) {
       return new UsageMeter(() -> Usage.UNKNOWN, OptionalLong::empty, null);
     }
-    UsageCounter all =
-        UsageCounter.of(MeasuredDirectory.of(Path.of(log.directory()))).withDescendants();
+    UsageCounter all = own.withDescendants();
     UsageCounter counter = ownsDeviceBytes(assignment) ? all : all.withoutDevice();
     boolean writesBack = counter.deviceBytes().isPresent() && assignment.turns() == null;
     return new UsageMeter(

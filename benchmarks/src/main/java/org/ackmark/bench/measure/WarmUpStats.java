@@ -59,9 +59,16 @@ public record WarmUpStats(
             readings.get(Metric.READ_BYTES_PER_SECOND)));
   }
 
-  /** Returns whether the compiler rested, and had seen enough commits to be done. */
-  public boolean warmedUp() {
-    return !compilerWorked() && warmUpCommits >= WarmUp.COMMITS;
+  /**
+   * Returns whether the compiler rested, and had seen enough commits for a log that used so many
+   * cores.
+   */
+  public boolean warmedUp(double usedCores) {
+    return !compilerWorked() && !lacksCommits(usedCores);
+  }
+
+  private boolean lacksCommits(double usedCores) {
+    return usedCores >= MIN_BUSY_CORES && warmUpCommits < MIN_COMMITS;
   }
 
   /** Returns the limit for a closed loop, in which each replica adds to the compilers' time. */
@@ -83,10 +90,9 @@ public record WarmUpStats(
           "the JIT compiler used %s of a core during the measurement"
               .formatted(Quantities.percent(100 * compilerCores)));
     }
-    boolean busy =
-        cost.cpuNsPerCommit() != null
-            && cost.cpuNsPerCommit() * cost.commitsPerSecond() / 1e9 >= MIN_BUSY_CORES;
-    return busy && warmUpCommits < MIN_COMMITS
+    double usedCores =
+        cost.cpuNsPerCommit() == null ? 0 : cost.cpuNsPerCommit() * cost.commitsPerSecond() / 1e9;
+    return lacksCommits(usedCores)
         ? Optional.of(
             "the warm-up had only %s, too few for the JIT compiler"
                 .formatted(Quantities.count(warmUpCommits, "commit")))

@@ -196,7 +196,7 @@ final class Warmer {
   private void warmOnDisk(LoadedLog log, long startNs) throws IOException, InterruptedException {
     WarmUp warmUp = rules.warmUp();
     WarmUpRounds rounds = new WarmUpRounds(log);
-    long minEndNs = startNs - spentNs + warmUp.ns() - warmUp.lastIterationNs();
+    long minEndNs = startNs - spentNs + warmUp.ns() - rules.lastIterationNs();
     if (!warmUp.automatic()) {
       log.use(kind, false);
       cutShort = !rounds.until(minEndNs, byteShare);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ackmark.bench.input.NearestName;
 import org.ackmark.bench.input.UsageException;
@@ -71,6 +72,9 @@ public record Profile(
   /** A lone put beside a heavier load is measured only for its median. */
   private static final long LONE_WINDOW_NS = 100_000_000;
 
+  /** Its median has no interval, so only one in so many blocks measures it. */
+  private static final int LONE_EVERY_BLOCKS = 3;
+
   /** More than a store can write, so that no window of a cleaned one ends early. */
   private static final long MAX_BYTES_PER_NS = 16;
 
@@ -123,18 +127,40 @@ public record Profile(
     if (!limits.sustains(point)) {
       return limits;
     }
-    boolean lone =
-        point.writers() == 1
-            && point.threadKind() != ThreadKind.CALLBACKS
-            && !point.hasFault()
-            && points().stream().map(Point::writers).distinct().count() == 2;
-    long timeNs = lone ? Math.min(LONE_WINDOW_NS, limits.timeNs()) : limits.timeNs();
+    long timeNs = isLone(point) ? Math.min(LONE_WINDOW_NS, limits.timeNs()) : limits.timeNs();
     LimitsBuilder timed = limits.with().timeNs(timeNs);
     if (point.log().grows()) {
       return timed.bytes(limits.growthBytes()).warmUpBytes(limits.bytes()).build();
     }
     long bytes = Math.max(limits.bytes(), MAX_BYTES_PER_NS * timeNs);
     return timed.bytes(bytes).warmUpBytes(bytes).build();
+  }
+
+  /** Returns whether a block, counted from 0, measures a point. */
+  public boolean measures(int block, Point point) {
+    int step = Math.min(blocks, LONE_EVERY_BLOCKS);
+    return !isLone(point) || block % step == step / 2;
+  }
+
+  /** Returns how many of the blocks from this one on measure a point. */
+  public int windowsFrom(int block, Point point) {
+    return (int) IntStream.range(block, blocks).filter(it -> measures(it, point)).count();
+  }
+
+  /** Returns a copy without the single writers that only add a column to a heavier load. */
+  public Profile withoutLoneWriters() {
+    return withWorkloads(
+        workloads.stream()
+            .filter(it -> !it.points(variants).stream().allMatch(this::isLone))
+            .toList());
+  }
+
+  private boolean isLone(Point point) {
+    return limits.sustains(point)
+        && point.writers() == 1
+        && point.threadKind() != ThreadKind.CALLBACKS
+        && !point.hasFault()
+        && points().stream().map(Point::writers).distinct().count() == 2;
   }
 
   public boolean sustains() {

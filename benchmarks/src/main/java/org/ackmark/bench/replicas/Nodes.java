@@ -39,6 +39,13 @@ public interface Nodes extends AutoCloseable {
   /** Opens the replica on another node, and blocks until it is open. */
   void open(NodeId node, ReplicaConfig part) throws IOException, InterruptedException;
 
+  /** Opens the replicas on all other nodes, and blocks until they are open. */
+  default void openElsewhere(ReplicaConfig part) throws IOException, InterruptedException {
+    for (NodeId node : elsewhere()) {
+      open(node, part);
+    }
+  }
+
   /** Returns the sum of the other replicas' counters. May send requests. */
   WalCounters counters() throws IOException, InterruptedException;
 

@@ -14,12 +14,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.process.Closing;
+import org.ackmark.bench.process.Tasks;
 import org.ackmark.bench.replicas.node.ControlMessage;
 import org.ackmark.bench.replicas.node.NodeException;
 import org.ackmark.bench.replicas.node.NodeServer;
@@ -55,7 +57,7 @@ final class RemoteNodes implements Nodes {
   final OwnNodes own; // null if this process has not started them
   private final Duration connect;
   private final TcpNetwork network;
-  private final List<NodeId> opened = new ArrayList<>();
+  private final List<NodeId> opened = new CopyOnWriteArrayList<>();
   private final Map<NodeId, WalCounters> counted = new TreeMap<>(); // the last answers
   private final Map<NodeId, CompilerTime> compiled = new TreeMap<>();
   private final Map<NodeId, NodeException> lost = new ConcurrentHashMap<>();
@@ -113,6 +115,12 @@ final class RemoteNodes implements Nodes {
   public void open(NodeId node, ReplicaConfig part) throws IOException, InterruptedException {
     opened.add(node);
     var _ = askTolerantly(node, new ControlMessage.Open(part));
+  }
+
+  /** Each node waits for its own syncs, so all are asked at once. */
+  @Override
+  public void openElsewhere(ReplicaConfig part) throws IOException, InterruptedException {
+    Tasks.forEach(all.size(), elsewhere(), node -> open(node, part));
   }
 
   /** From now on, a node that fails is left out, and {@link #problem} says so. */

@@ -400,9 +400,7 @@ public final class Replicas implements AutoCloseable {
   }
 
   private void openElsewhere(ReplicaConfig part) throws IOException, InterruptedException {
-    for (NodeId node : nodes.elsewhere()) {
-      nodes.open(node, part);
-    }
+    nodes.openElsewhere(part);
     if (nodes instanceof RemoteNodes remote) {
       remote.requireRemaining(Math.max(replication.quorum().r(), replication.quorum().w()));
     }

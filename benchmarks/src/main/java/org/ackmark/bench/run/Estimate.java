@@ -26,11 +26,7 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes, long likelyBytes)
   static Estimate of(
       Profile profile, JvmReuse reuse, Schedule schedule, CostModel cost, DiskSpeed disk) {
     int probes = schedule.blocks().size() + 1;
-    double probeNs =
-        reuse.rehearsalNs() > 0
-            ? CostModel.PROBE_SLICES_NS + cost.probeBytes() / 2.0 / disk.bytesPerNs()
-            : (double) cost.probeNs();
-    double timeNs = probes * probeNs;
+    double timeNs = (double) probes * cost.probeNs();
     double bytes = (double) probes * cost.probeBytes() + stockBytes(schedule, profile.limits());
     double likely = bytes / 2;
     Set<String> running = new HashSet<>();
@@ -81,12 +77,16 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes, long likelyBytes)
             + reuse.warmUp(point, limits, freshJvm).expectedNs(point.log(), freshJvm);
   }
 
-  /** A rehearsal fills the stock of segments, and runs each point of its JVM at least once. */
+  /**
+   * A rehearsal fills the stock of segments, and runs the essential points of its JVM at least
+   * once.
+   */
   private static Estimate ofRehearsal(
       String jvm, JvmReuse reuse, Schedule schedule, DiskSpeed disk) {
     double roundNs = 0;
     double roundBytes = 0;
-    for (Point point : schedule.blocks().getFirst()) {
+    for (Point point :
+        Rehearsal.essential(schedule.blocks().stream().flatMap(List::stream).distinct().toList())) {
       if (reuse.jvm(point).equals(jvm)) {
         Limits limits = Rehearsal.limits(reuse.profile().limitsOf(point));
         JvmReuse shorter = new JvmReuse(reuse.method(), reuse.profile().withLimits(limits));
@@ -154,16 +154,13 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes, long likelyBytes)
     /** Opening and closing a log in a JVM that runs already. */
     private static final long REOPEN_NS = 800_000_000L;
 
-    /** A probe of the two reference writes, without the filling of its files. */
-    private static final long PROBE_SLICES_NS = 600_000_000L;
-
     /** What the first round of a rehearsal takes longer than the later ones. */
     private static final long COLD_JVM_NS = 12_000_000_000L;
 
     private static final double NS_PER_SECOND = 1e9;
 
-    CostModel withProbeBytes(long bytes) {
-      return new CostModel(jvmStartNs, settleNs, fillBytesPerSecond, probeNs, bytes);
+    CostModel withProbe(long ns, long bytes) {
+      return new CostModel(jvmStartNs, settleNs, fillBytesPerSecond, ns, bytes);
     }
 
     /** Returns the time of an observation without its warm-up. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.ackmark.bench.engine.DiskSpeed;
 import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.machine.CompilerTime;
 import org.ackmark.bench.profile.Point;
@@ -39,7 +38,7 @@ final class FollowUp {
 
   private final RunWindows windows;
   private final Rehearsal rehearsal;
-  private final DiskSpeed disk;
+
   private final Deadline deadline;
   private final List<Observation> blocks;
   private int number;
@@ -52,15 +51,11 @@ final class FollowUp {
    */
   record Standing(List<Tradeoff> rows, List<Tradeoff> unchecked, Answers answers) {}
 
-  FollowUp(
-      RunWindows windows,
-      Rehearsal rehearsal,
-      DiskSpeed disk,
-      Deadline deadline,
-      List<Observation> blocks) {
+  FollowUp(RunWindows windows, Rehearsal rehearsal, Deadline deadline, List<Observation> blocks) {
+
     this.windows = windows;
     this.rehearsal = rehearsal;
-    this.disk = disk;
+
     this.deadline = deadline;
     this.blocks = blocks;
     // A resumed run may still measure the blocks that --time has left out.
@@ -138,7 +133,7 @@ final class FollowUp {
 
   /** Returns about how long a window takes, with all that surrounds it. */
   double costNs(Tradeoff row, long windowNs) {
-    return new WindowCost(point(row), windows.arms().reuse(), disk).rehearsedNs((double) windowNs);
+    return windows.cost(point(row)).rehearsedNs((double) windowNs);
   }
 
   /** Returns a window, which may have failed or be disturbed; empty if there is no time for it. */

@@ -23,7 +23,7 @@ record JvmReuse(MeasurementMethod method, Profile profile) {
   private static final int MAX_SHARING_BLOCKS = 2;
 
   /** With compiled code, a warm-up only has to fill the queues of a new log. */
-  private static final int REHEARSED_WARM_UP_SHARE = 4;
+  private static final int REHEARSED_WARM_UP_SHARE = 10;
 
   /** Compared builds get forks, and so does a fixed warm-up, which must be equal for all points. */
   static JvmReuse of(Profile profile, List<RunArm> arms) {

@@ -1,27 +1,30 @@
 package org.ackmark.bench.run;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.measure.TrialResult;
-import org.ackmark.bench.measure.WarmUpStats;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Parameter;
 import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.Recording;
+import org.ackmark.results.model.Groups;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Quantities;
 
 /**
  * Warms up a new JVM once for all its measurements: it runs their points unrecorded, round after
- * round, until the JIT compiler has rested for a whole round or the time is over. A log that first
- * ran in the middle of a block would make the JVM discard code there. Not thread-safe.
+ * round, until each has left the JIT compiler at rest or the time is over. A log that first ran in
+ * the middle of a block would make the JVM discard code there. Not thread-safe.
  */
 final class Rehearsal {
   /**
@@ -38,7 +41,7 @@ final class Rehearsal {
   /** Such records make too few commits for the compiler, so small ones are rehearsed first. */
   private static final long LARGE_RECORD_BYTES = 32 << 10;
 
-  private static final long BESIDE_WINDOW_NS = 500_000_000;
+  private static final long BESIDE_WINDOW_NS = 250_000_000;
 
   private final RunWindows windows;
   private final Deadline deadline;
@@ -70,6 +73,26 @@ final class Rehearsal {
     return measured.withTimeNs(Math.min(MAX_REHEARSED_NS, measured.timeNs()));
   }
 
+  /** Leaves out the points that run the code of another one, only on more replicas. */
+  static List<Point> essential(List<Point> points) {
+    return Groups.by(points, Rehearsal::code).values().stream()
+        .flatMap(same -> {
+          int fewest = same.stream().mapToInt(it -> it.log().replicas()).min().orElseThrow();
+          return same.stream().filter(it -> it.log().replicas() == fewest);
+        })
+        .toList();
+  }
+
+  private static List<Object> code(Point point) {
+    return List.of(
+        point.log().name(),
+        point.log().level(),
+        point.log().replication().map(Replication::protocol),
+        point.log().replicas() > 1,
+        point.benchmark(),
+        point.threadKind());
+  }
+
   /** Rehearses if the JVM of this observation needs it. Blocks for at least one round then. */
   void precede(PlannedObservation next) throws IOException, InterruptedException {
     String jvm = reuse.jvm(next.point());
@@ -92,7 +115,8 @@ final class Rehearsal {
   boolean repeats(Point point, Observation window) {
     return reuse.rehearses(point)
         && window.cold()
-        && coldWindows.merge(point, 1, Integer::sum) > windows.profile().blocks() / SHARE
+        && coldWindows.merge(point, 1, Integer::sum)
+            > windows.profile().windowsFrom(0, point) / SHARE
         && repeatsLeft-- > 0;
   }
 
@@ -117,15 +141,16 @@ final class Rehearsal {
         : point;
   }
 
-  /** Returns false if a point has failed. */
+  /** Returns false if a point has failed. The {@link #essential} ones run at least once. */
   private boolean rounds(List<Point> points, UnaryOperator<Point> change, long endNs)
       throws IOException, InterruptedException {
-    for (int i = 0, resting = 0;
-        deadline.allows(0)
-            && resting < points.size()
-            && (i < points.size() || System.nanoTime() - endNs < 0);
+    Queue<Point> cold = new ArrayDeque<>(essential(points));
+    int least = cold.size();
+    points.stream().filter(it -> !cold.contains(it)).forEach(cold::add);
+    for (int i = 0;
+        deadline.allows(0) && !cold.isEmpty() && (i < least || System.nanoTime() - endNs < 0);
         i++) {
-      Point point = points.get(i % points.size());
+      Point point = cold.remove();
       PlannedObservation subject = new PlannedObservation(0, 0, change.apply(point), null);
       recording.console().overwrite("warming up: " + subject.title());
       TrialResult result = windows.unrecorded(subject);
@@ -138,8 +163,9 @@ final class Rehearsal {
             .println("the warm-up of " + subject.title() + " failed: " + result.failure());
         return false;
       }
-      boolean warm = result.warmth().filter(WarmUpStats::warmedUp).isPresent();
-      resting = warm ? resting + 1 : 0;
+      if (!result.isWarm()) {
+        cold.add(point);
+      }
     }
     return true;
   }

@@ -1,6 +1,8 @@
 package org.ackmark.bench.run;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,14 +39,17 @@ record RemainingBlocks(List<Observation> past, List<List<PlannedObservation>> bl
         new TreeMap<>(Groups.by(planned, PlannedObservation::block));
     TreeMap<Integer, List<Observation>> past =
         new TreeMap<>(Groups.by(observed, Observation::block));
+    List<PlannedObservation> smallest =
+        Collections.min(plan.values(), Comparator.comparingInt(List::size));
     List<Integer> stopped = new ArrayList<>();
     int repeated = 0;
     for (var block : past.entrySet()) {
       int number = block.getKey();
       List<Observation> earlier = observed.stream().filter(o -> o.block() < number).toList();
+      // A repeated block has a new number, which does not tell how many lone writers it has.
       int due =
           finalists
-              .of(plan.get(number % plan.size()), PlannedObservation::resultPoint, earlier)
+              .of(plan.getOrDefault(number, smallest), PlannedObservation::resultPoint, earlier)
               .size();
       boolean whole = sequential || block.getValue().size() >= due;
       // The first probe of a resumed run may have the number of the one that a stopped block lacks.

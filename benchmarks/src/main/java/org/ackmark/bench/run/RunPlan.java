@@ -269,7 +269,10 @@ record RunPlan(
   }
 
   private CostModel costModel() {
-    return CostModel.TYPICAL.withProbeBytes(new BlockProbe(floors()).writtenBytes());
+    BlockProbe probe = new BlockProbe(floors());
+    long probeNs =
+        reuse().rehearsalNs() > 0 ? probe.timeNs(probesInPlace()) : CostModel.TYPICAL.probeNs();
+    return CostModel.TYPICAL.withProbe(probeNs, probe.writtenBytes());
   }
 
   private Estimate estimate(Schedule of, CostModel cost, DiskSpeed disk) {
@@ -377,6 +380,11 @@ record RunPlan(
         .flatMap(subject -> subject.floor().stream())
         .distinct()
         .toList();
+  }
+
+  /** Returns whether the probes after the first repeat only the reference write. */
+  boolean probesInPlace() {
+    return reuse().rehearsalNs() > 0 && floors().isEmpty();
   }
 
   /** Returns the space that the largest background I/O needs in each of its places. */

@@ -152,6 +152,11 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     try (ArmHosts _ = hosts;
         JmhParts parts = new JmhParts(recording.results());
         DiskPulse pulse = new DiskPulse(recording)) {
+      record.begin(
+          agenda.blocks().isEmpty()
+              ? new Floors(recording.probed())
+              : probe(recording, agenda.blocks().getFirst().getFirst().block()));
+      DiskSpeed disk = DiskSpeed.probe(recording.folder("pulse"), record.before());
       RunWindows windows =
           new RunWindows(
               new Runner(recording, plan.session().hosts()),
@@ -159,7 +164,8 @@ sealed class RunSession implements Experiment permits CostAndLoss {
               recording,
               parts,
               plan.profile(),
-              pulse);
+              pulse,
+              disk);
       measureAll(agenda, windows, recording);
       parts.discard();
     }
@@ -176,17 +182,12 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     return end.withOutOfTime(outOfTime || deadline.wasReached());
   }
 
-  /** Probes the disk, announces the run, and measures its blocks and what follows them. */
+  /** Announces the run, and measures its blocks and what follows them. */
   private void measureAll(RemainingBlocks agenda, RunWindows windows, Recording recording)
       throws IOException, InterruptedException {
     List<List<PlannedObservation>> blocks = agenda.blocks();
-    Floors floors =
-        blocks.isEmpty()
-            ? new Floors(recording.probed())
-            : recording.probe(probe, blocks.getFirst().getFirst().block());
-    record.begin(floors);
-    DiskSpeed disk = DiskSpeed.probe(recording.folder("pulse"), floors);
-    clock = new RunClock(plan, deadline, disk, floors);
+    Floors floors = record.before();
+    clock = new RunClock(plan, deadline, windows.disk(), floors);
     if (!isSequential()) {
       recording.console().notes().println(clock.announcement(blocks.size()));
     }
@@ -211,13 +212,20 @@ sealed class RunSession implements Experiment permits CostAndLoss {
         progress,
         recording);
     if (plan.profile().sustains() && plan.profile().showsResults()) {
-      FollowUp followUp = new FollowUp(windows, rehearsal, disk, deadline, observations());
+      FollowUp followUp = new FollowUp(windows, rehearsal, deadline, observations());
       new TiebreakRounds(followUp).measure(clock.sustainedNs());
       new SustainedRows(followUp).measure();
     }
     if (deadline.wasReached()) {
       progress.note("some measurements were left out, to end within --time");
     }
+  }
+
+  /** Only the floors of single logs need all of the probe's settings after each block. */
+  private Floors probe(Recording recording, int block) throws IOException {
+    return plan.probesInPlace()
+        ? recording.probeInPlace(probe, block)
+        : recording.probe(probe, block);
   }
 
   /** Returns how many observations these blocks will have; it is known only for the first. */
@@ -276,7 +284,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
       }
       if (!probe.isFresh(number)) {
         progress.pause("probing the device");
-        record.begin(recording.probe(probe, number));
+        record.begin(probe(recording, number));
       }
       for (List<PlannedObservation> arms : byPoint(block)) {
         if (!clock.allowsWindow(arms.getFirst().point())) {
@@ -287,7 +295,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
       }
       hosts.endBlock();
       progress.pause("probing the device");
-      Floors after = recording.probe(probe, number + 1);
+      Floors after = probe(recording, number + 1);
       record.end(after);
       record.begin(after);
       if (i + 1 < blocks.size()) {
@@ -327,7 +335,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     }
     List<Attempt> attempts;
     do {
-      attempts = windows.run(able, floors);
+      attempts = windows.run(able, floors, record.unmarked());
       windows.recording().throwIfStopped();
     } while (rehearsal.repeats(
             able.getFirst().point(), attempts.getFirst().observation(floors, null))

@@ -6,6 +6,7 @@ import java.util.List;
 import org.ackmark.bench.engine.ArmHost;
 import org.ackmark.bench.engine.Attempt;
 import org.ackmark.bench.engine.DiskPulse;
+import org.ackmark.bench.engine.DiskSpeed;
 import org.ackmark.bench.engine.JmhLoop;
 import org.ackmark.bench.engine.JmhParts;
 import org.ackmark.bench.engine.PlannedObservation;
@@ -36,7 +37,8 @@ record RunWindows(
     Recording recording,
     JmhParts parts,
     Profile profile,
-    DiskPulse pulse) {
+    DiskPulse pulse,
+    DiskSpeed disk) {
   /** A commit may take this much longer than the probed sync. */
   private static final double SYNC_TIME_MARGIN = 1.3;
 
@@ -44,8 +46,9 @@ record RunWindows(
    * Measures one point: once, or in each arm.
    *
    * @param floors show how fast files can be written here
+   * @param earlier the observations of the run so far
    */
-  List<Attempt> run(List<PlannedObservation> subjects, Floors floors)
+  List<Attempt> run(List<PlannedObservation> subjects, Floors floors, List<Observation> earlier)
       throws IOException, InterruptedException {
     List<Window> windows = new ArrayList<>();
     for (PlannedObservation subject : subjects) {
@@ -57,13 +60,13 @@ record RunWindows(
               ? windowInTurnsNs(subjects.getFirst().point(), floors)
               : windowNs(point, floors);
       ArmHost jvm = arms.of(subject);
-      WarmUp warmUp = arms.reuse().warmUp(point, profile.limitsOf(point), jvm.isFresh());
+      WarmUp warmUp = cost(point).warmUp(profile.limitsOf(point), jvm.isFresh());
 
       windows.add(
           new Window(
               subject,
               lengthNs,
-              rules(subject, warmUp),
+              rules(subject, warmUp, earlier),
               room(point, floors, jvm.isFresh(), lengthNs, false),
               jvm,
               loop(point, probed)));
@@ -81,7 +84,7 @@ record RunWindows(
             new Window(
                 subject,
                 lengthNs,
-                rules(subject, arms.reuse().warmUp(point, limits, true)).rehearsedWith(0),
+                rules(subject, cost(point).warmUp(limits, true), List.of()).rehearsedWith(0),
                 room(point, Floors.NONE, true, lengthNs, false),
                 arms.of(subject),
                 new JmhLoop(parts, null, 0, false, /* rehearsal= */ true)))
@@ -97,16 +100,16 @@ record RunWindows(
       throws IOException, InterruptedException {
     Point point = subject.point();
     Limits limits = profile.limits();
-    WarmUp usual = arms.reuse().warmUp(point, limits, false);
+    WarmUp usual = cost(point).warmUp(limits, false);
     Profile changed = profile.withLimits(limits.withTimeNs(lengthNs).withWarmUp(usual));
-    RunWindows longer = new RunWindows(runner, arms, recording, parts, changed, pulse);
+    RunWindows longer = new RunWindows(runner, arms, recording, parts, changed, pulse, disk);
     ArmHost jvm = arms.of(subject);
     WarmUp warmUp = arms.reuse().warmUp(point, changed.limitsOf(point), jvm.isFresh());
     Window window =
         new Window(
             subject,
             lengthNs,
-            longer.rules(subject, warmUp),
+            longer.rules(subject, warmUp, List.of()),
             longer.room(point, Floors.NONE, jvm.isFresh(), lengthNs, ownSpares),
             jvm,
             longer.loop(point, false));
@@ -161,7 +164,11 @@ record RunWindows(
         ownSpares);
   }
 
-  private TrialRules rules(PlannedObservation subject, WarmUp warmUp) {
+  WindowCost cost(Point point) {
+    return new WindowCost(point, arms.reuse(), disk);
+  }
+
+  private TrialRules rules(PlannedObservation subject, WarmUp warmUp, List<Observation> earlier) {
     Point point = subject.point();
     LogSpace space = new LogSpace(point, profile.limits());
     TrialRules rules =
@@ -170,7 +177,7 @@ record RunWindows(
             .withPaysWriteBack(subject.arm() == null && space.paysWriteBack())
             .withRoomRecords(space.roomRecords())
             .withRecordsPerSnapshot(space.roomRecords() > 0 ? space.recordsPerSnapshot() : 0);
-    long minOperations = WindowCost.minOperations(point, arms.reuse());
+    long minOperations = cost(point).minOperations(subject.block(), earlier);
     return switch (arms.reuse().methodOf(point)) {
       case INTERLEAVED -> rules;
       case SHARED_JVM -> rules.rehearsedWith(minOperations);

@@ -39,7 +39,14 @@ record Schedule(long seed, List<List<Point>> blocks, List<String> arms) {
 
   /** Returns the order for a profile. {@code otherwiseSeed} applies if the profile has no seed. */
   static Schedule of(Profile profile, long otherwiseSeed) {
-    return of(profile.points(), profile.blocks(), profile.seed().orElse(otherwiseSeed));
+    Schedule all = of(profile.points(), profile.blocks(), profile.seed().orElse(otherwiseSeed));
+    return new Schedule(
+        all.seed,
+        IntStream.range(0, profile.blocks())
+            .mapToObj(block ->
+                all.blocks.get(block).stream().filter(it -> profile.measures(block, it)).toList())
+            .toList(),
+        List.of());
   }
 
   static Schedule of(List<Point> points, int blocks, long seed) {

@@ -1,9 +1,12 @@
 package org.ackmark.bench.run;
 
 import java.util.List;
+import org.ackmark.bench.engine.DiskSpeed;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
+import org.ackmark.bench.profile.Profile;
+import org.ackmark.bench.session.Floors;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.stats.Bisection;
 
@@ -17,6 +20,9 @@ record TimeLimit(long timeNs) {
   /** With fewer, a single outlier would widen an interval. */
   private static final int MIN_BLOCKS = 5;
 
+  /** The warm-up of a short run gets at most one of so many parts of its time. */
+  private static final int REHEARSAL_PARTS = 5;
+
   /** Returns the reserve for the crash tests, whose fixed work takes longer on a slower CPU. */
   static long reserveNs(RunPlan plan) {
     return plan.laterStagesNs() / 3;
@@ -24,36 +30,54 @@ record TimeLimit(long timeNs) {
 
   /**
    * Returns the plan that fits, with this limit as its deadline. A store with sustained runs gets
-   * longer windows. Other plans get more or fewer blocks, and so stay comparable with a baseline.
+   * longer windows, or is {@link #shortened}. Other plans get more or fewer blocks, and so stay
+   * comparable with a baseline.
    *
    * @param fixedBlocks whether the user has chosen the number of blocks
    * @throws UsageException if not even the shortest plan fits
    */
   RunPlan fit(RunPlan plan, boolean fixedBlocks) {
-    if (fixedBlocks || plan.profile().sustains()) {
-      return fitWindows(fixedBlocks ? plan : fitBlocks(plan));
+    if (fixedBlocks || (plan.profile().sustains() && neededNs(plan) <= timeNs)) {
+      return fitWindows(plan);
     }
-    require(plan.withBlocks(1));
+    if (plan.profile().sustains()) {
+      return shortened(plan);
+    }
+    require(neededNs(plan.withBlocks(1)));
     int most = (int) Math.min(MAX_BLOCKS, timeNs / plan.profile().limits().timeNs());
     int tooMany =
         Bisection.first(2, most + 1, blocks -> neededNs(plan.withBlocks(blocks)) > timeNs);
     return plan.withBlocks(tooMany - 1).withDeadlineNs(timeNs);
   }
 
-  private void require(RunPlan shortest) {
-    if (timeNs < neededNs(shortest)) {
+  private void require(long neededNs) {
+    if (timeNs < neededNs) {
       throw new UsageException(
           "--time is too short: these rows need %s; give more, or choose fewer with --variant or --quorum"
-              .formatted(Quantities.duration(neededNs(shortest))));
+              .formatted(Quantities.duration(neededNs)));
     }
   }
 
-  /** Returns the plan with fewer blocks if time is short, because very short windows mislead. */
-  RunPlan fitBlocks(RunPlan plan) {
-    int blocks = plan.profile().blocks();
-    return blocks <= MIN_BLOCKS || neededNs(plan) <= timeNs
-        ? plan
-        : fitBlocks(plan.withBlocks(blocks - 1));
+  /**
+   * Keeps the windows, because very short ones mislead. It gives up blocks, and if too few remain,
+   * the lone writers and a part of the warm-up. The deadline then decides how much of that is run.
+   */
+  private RunPlan shortened(RunPlan plan) {
+    Profile whole = plan.profile();
+    int least = Math.min(MIN_BLOCKS, whole.blocks());
+    RunPlan kept =
+        neededNs(plan.withBlocks(least)) <= timeNs
+            ? plan
+            : plan.withProfile(
+                whole
+                    .withoutLoneWriters()
+                    .withRehearsalNs(Math.min(whole.rehearsalNs(), timeNs / REHEARSAL_PARTS)));
+    RunPlan shortest = kept.withBlocks(1);
+    require(neededNs(shortest) - shortest.followUpCost(DiskSpeed.TYPICAL, Floors.NONE).timeNs());
+    int tooMany =
+        Bisection.first(
+            least + 1, whole.blocks() + 1, blocks -> neededNs(kept.withBlocks(blocks)) > timeNs);
+    return kept.withBlocks(tooMany - 1).withDeadlineNs(timeNs);
   }
 
   /**
@@ -66,7 +90,7 @@ record TimeLimit(long timeNs) {
     boolean fixed =
         plan.profile().hasBackground()
             || plan.profile().points().stream().anyMatch(Point::hasFault);
-    require(fixed ? plan : withWindow(plan, MIN_WINDOW_NS));
+    require(neededNs(fixed ? plan : withWindow(plan, MIN_WINDOW_NS)));
     int tooMany =
         Bisection.first(
             2,

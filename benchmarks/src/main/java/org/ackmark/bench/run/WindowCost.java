@@ -1,11 +1,17 @@
 package org.ackmark.bench.run;
 
+import java.util.List;
+import java.util.Objects;
 import org.ackmark.bench.engine.DiskSpeed;
 import org.ackmark.bench.engine.Pace;
 import org.ackmark.bench.measure.Trial;
+import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
+import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Slo.Statistic;
+import org.ackmark.results.model.Status;
 
 /** Predicts how long a window of a run takes on a disk, and what it writes. Immutable. */
 record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
@@ -13,19 +19,27 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
   private static final double USABLE_BANDWIDTH = 0.6;
 
   /** Starting JMH, collecting garbage and settling, in a JVM that has rehearsed. */
-  private static final double REHEARSED_NS = 330e6;
+  private static final double REHEARSED_NS = 110e6;
+
+  /** Allocating the buffers of one replica, and connecting it. */
+  private static final double REPLICA_NS = 25e6;
 
   /** The syncs for preparing, opening, filling and closing one replica. */
   private static final int SYNCS_BESIDE = 15;
 
-  /** The writes in flight finish after both parts of the warm-up, and after the window. */
-  private static final int DRAINS = 3;
+  /** After the warm-up and after the window, the writes in flight finish. */
+  private static final int DRAINS = 2;
+
+  /** The table pools a row's windows, of which some may later turn out to be disturbed. */
+  private static final double SPARE_OPERATIONS = 1.25;
 
   /**
    * Returns how many operations a window needs for its percentile, and for a large store's
    * snapshot.
+   *
+   * @param earlier the observations of the run so far; the row's valid ones count
    */
-  static long minOperations(Point point, JvmReuse reuse) {
+  long minOperations(int block, List<Observation> earlier) {
     Profile profile = reuse.profile();
     if (!profile.showsResults() || point.scenario().background() != null) {
       return 0;
@@ -35,15 +49,41 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
     }
     Statistic shown =
         point.writers() == 1 && point.benchmark().usesStore() ? Statistic.P50 : Statistic.P99;
-    // The table pools the blocks, of which a third may be left out.
-    long share = Math.ceilDiv(shown.minCount(), Math.ceilDiv(2 * profile.blocks(), 3));
-    return Math.max(share, new LogSpace(point, profile.limits()).minRecords());
+    var stored = point.stored();
+    long made =
+        earlier.stream()
+            .filter(it -> it.status() == Status.OK && it.point().equals(stored))
+            .map(it -> it.cost().commits())
+            .filter(Objects::nonNull)
+            .mapToLong(Long::longValue)
+            .sum();
+    long missing = (long) (SPARE_OPERATIONS * shown.minCount()) - made;
+    int windows = profile.windowsFrom(block < profile.blocks() ? block : 0, point);
+    return Math.max(Math.ceilDiv(missing, Math.max(1, windows)), space().minRecords());
+  }
+
+  /**
+   * Returns the warm-up of a window. A rehearsed row gets none if its writes in flight would
+   * outlast the window: it only waits for the disk, and gains nothing from warm buffers.
+   */
+  WarmUp warmUp(Limits limits, boolean freshJvm) {
+    boolean waits =
+        reuse.rehearses(point)
+            && limits.warmUpOf(point).automatic()
+            && drainNs() > limits.timeNs() / 2.0;
+    return waits ? WarmUp.NONE : reuse.warmUp(point, limits, freshJvm);
+  }
+
+  private double drainNs() {
+    return pace().writes() ? point.writers() * pace().operationNs() : 0;
   }
 
   /** Returns by how much a window of this length is extended for its {@link #minOperations}. */
   double extensionNs(double windowNs) {
     double missingNs =
-        pace().writes() ? minOperations(point, reuse) * pace().operationNs() - windowNs : 0;
+        pace().writes()
+            ? minOperations(0, List.of()) * pace().operationNs() - windowNs - drainNs()
+            : 0;
     return missingNs > Trial.MAX_EXTENSION_NS ? 0 : Math.max(0, missingNs);
   }
 
@@ -52,12 +92,13 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
     double loadNs = warmUpNs() + windowNs + extensionNs(windowNs);
     double openingNs =
         pace().copies()
-            * (SYNCS_BESIDE * point.log().shards() * disk.syncNs()
+            * (REPLICA_NS
+                + SYNCS_BESIDE * point.log().shards() * disk.syncNs()
                 + LogSpace.storedBytes(point) / disk.bytesPerNs());
     return REHEARSED_NS
         + openingNs
         + loadNs
-        + DRAINS * point.writers() * pace().operationNs()
+        + (warmUpNs() > 0 ? DRAINS : 1) * drainNs()
         + writeBackNs(warmUpNs())
         + writeBackNs(windowNs);
   }
@@ -105,8 +146,7 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
   }
 
   private double warmUpNs() {
-    return (double)
-        reuse.warmUp(point, reuse.profile().limitsOf(point), false).expectedNs(point.log(), false);
+    return (double) warmUp(reuse.profile().limitsOf(point), false).expectedNs(point.log(), false);
   }
 
   private boolean fillsPageCache() {

@@ -32,8 +32,13 @@ public final class BlockProbe {
   /** Beside the reference, it tells the disk's bandwidth from its sync time. It is taken once. */
   static final Setting LARGE = new Setting(ProbeMethod.FDATASYNC, 256 << 10, 1);
 
-  private static final long LARGE_FILE_BYTES = 16L << 20;
+  private static final long SMALL_FILE_BYTES = 16L << 20;
   private static final long SLICE_NS = 250_000_000;
+
+  /** Only the median of the repeated reference counts, which needs fewer writes than a mean. */
+  private static final long REPEATED_SLICE_NS = 100_000_000;
+
+  private static final long BESIDE_SLICES_NS = 100_000_000;
   private static final long FILE_BYTES = 64L << 20;
   private static final long SLICE_BYTES = 32L << 20;
 
@@ -56,6 +61,11 @@ public final class BlockProbe {
 
   public long occupiedBytes() {
     return plan.occupiedBytes();
+  }
+
+  /** Returns about how long a repeated probe takes. */
+  public long timeNs(boolean inPlace) {
+    return BESIDE_SLICES_NS + (inPlace ? REPEATED_SLICE_NS : plan.durationNs());
   }
 
   /** Returns the maximum number of bytes that one probe writes. */
@@ -87,7 +97,9 @@ public final class BlockProbe {
     if (reference == null) {
       List<Setting> rest = plan.settings().stream().filter(it -> !it.equals(REFERENCE)).toList();
       others = record(block, once(folder, plan(rest)));
-      reference = new Probe(MeasuredDirectory.of(kept), plan(List.of(REFERENCE))).keepingFiles();
+      ProbePlan repeated =
+          new ProbePlan(List.of(REFERENCE), 1, REPEATED_SLICE_NS, SMALL_FILE_BYTES, SLICE_BYTES);
+      reference = new Probe(MeasuredDirectory.of(kept), repeated).keepingFiles();
     }
     return withLarge(block, folder, reference, others);
   }
@@ -100,7 +112,7 @@ public final class BlockProbe {
       throws IOException {
     if (large == null) {
       ProbePlan ofLarge =
-          new ProbePlan(List.of(LARGE), 1, SLICE_NS, LARGE_FILE_BYTES, LARGE_FILE_BYTES);
+          new ProbePlan(List.of(LARGE), 1, SLICE_NS, SMALL_FILE_BYTES, SMALL_FILE_BYTES);
       large = once(folder, ofLarge).run().points();
     }
     return new Floors(

@@ -27,6 +27,7 @@ public final class BlockRecord {
   private final ObservationLog file;
   private final List<Observation> ended = new ArrayList<>();
   private final List<Measured> attempts = new ArrayList<>();
+  private final List<Observation> running = new ArrayList<>(); // what is known of those
   private Floors before;
 
   /** Continues with earlier observations, and writes them to the file as given here. */
@@ -48,13 +49,15 @@ public final class BlockRecord {
   /** Adds a completed observation. It is on disk when this returns. */
   public void add(Measured attempt) {
     attempts.add(attempt);
-    file.append(attempt.observation(before, null));
+    running.add(attempt.observation(before, null));
+    file.append(running.getLast());
   }
 
   /** Ends the running block, with the floors measured just after it. */
   public void end(Floors after) {
     attempts.forEach(attempt -> ended.add(attempt.observation(before, after)));
     attempts.clear();
+    running.clear();
     file.replace(UsualConditions.marked(ended));
   }
 
@@ -64,8 +67,13 @@ public final class BlockRecord {
 
   /** Returns all observations. Those of the running block lack the state of the device after it. */
   public List<Observation> observations() {
+    return UsualConditions.marked(unmarked());
+  }
+
+  /** Returns all observations, without the marks that only a comparison between them gives. */
+  public List<Observation> unmarked() {
     List<Observation> all = new ArrayList<>(ended);
-    attempts.forEach(attempt -> all.add(attempt.observation(before, null)));
-    return UsualConditions.marked(all);
+    all.addAll(running);
+    return all;
   }
 }

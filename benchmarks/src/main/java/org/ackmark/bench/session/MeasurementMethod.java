@@ -28,7 +28,7 @@ public enum MeasurementMethod {
    * All built-in logs share one JVM, which rehearses them, so that each window needs little
    * warm-up.
    */
-  SHARED_JVM(26, 34),
+  SHARED_JVM(50, 51),
 
   /** Several builds run side by side, in alternating time slices. */
   INTERLEAVED(40, 41),

@@ -1,10 +1,10 @@
-description: Puts into the store on four logs, unreplicated and on three and five replicas, with what each survives; about five minutes.
-blocks: 8
+description: Puts into the store on four logs, unreplicated and on three and five replicas, with what each survives; about two minutes.
+blocks: 9
 observation:
-  time: 500ms
+  time: 200ms
   bytes: 256MiB # of log that may await a snapshot
-  rehearsal: 45s
-  sustain: 6s
+  rehearsal: 25s
+  sustain: 3s
 powerCuts: 1s
 variants: [sync, group, async, mmap]
 workloads:

@@ -271,9 +271,8 @@ class JmhForkIT {
                 point.log().recycles()
                     && point.benchmark() == Benchmark.COMMIT
                     && point.log().syncs()));
-    Path output = folder.path().resolve("jmh.txt");
     TrialResult result =
-        new JmhFork(HOST, json, output, limits.bytes()).run(point, assignment, limits.timeNs(), 1);
+        new JmhFork(HOST, json, limits.bytes()).run(point, assignment, limits.timeNs(), 1);
     assertNull(result.failure(), () -> result.failure());
     return result;
   }

@@ -101,8 +101,8 @@ class MeasuredDirectoryTest {
     DeviceCounters counters =
         directory("ext4-virtio", "/no/such").devices().getFirst().counters().orElseThrow();
     assertEquals(
-        new DeviceCounters(32_996, 2_665, 445_408L * 512, 8_996, Optional.of(121L)), counters);
-    assertEquals(new DeviceCounters(0, 0, 0, 0, Optional.of(0L)), counters.since(counters));
+        new DeviceCounters(32_996, 2_665, 445_408L * 512, 0, 8_996, Optional.of(121L)), counters);
+    assertEquals(new DeviceCounters(0, 0, 0, 0, 0, Optional.of(0L)), counters.since(counters));
   }
 
   @Test

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,13 +18,18 @@ import java.util.stream.Stream;
 import org.ackmark.bench.cli.Invocation;
 import org.ackmark.bench.engine.DiskSpeed;
 import org.ackmark.bench.input.UsageException;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.bench.session.Floors;
 import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Observation;
+import org.ackmark.results.model.ObservationBuilder;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Readings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,14 +111,82 @@ class TradeoffsPlanTest {
   }
 
   @Test
-  void shouldNotShortenTheSustainedRunWithTheWindows() {
-    long timeNs = Duration.ofMinutes(3).toNanos();
-    Profile shorter =
-        new TimeLimit(timeNs).fitWindows(new TimeLimit(timeNs).fitBlocks(plan())).profile();
+  void shouldNotRefuseAShortTimeNorShortenItsWindows() {
+    for (int seconds : List.of(60, 80, 100)) {
+      long timeNs = Duration.ofSeconds(seconds).toNanos();
+      RunPlan shorter = new TimeLimit(timeNs).fit(plan(), false);
 
-    assertEquals(5, shorter.blocks());
-    assertTrue(shorter.limits().timeNs() < plan().profile().limits().timeNs());
-    assertEquals(plan().profile().limits().sustainNs(), shorter.limits().sustainNs());
+      assertEquals(timeNs, shorter.deadlineNs());
+      assertEquals(plan().profile().limits(), shorter.profile().limits());
+      assertTrue(shorter.profile().blocks() >= 5);
+      assertEquals(12, shorter.schedule().blocks().getFirst().size());
+    }
+    assertThrows(UsageException.class, () -> new TimeLimit(10_000_000_000L).fit(plan(), false));
+  }
+
+  @Test
+  void shouldGiveUpTheLoneWritersOnlyAfterSomeBlocks() {
+    long timeNs = plan().estimate().timeNs() - plan().profile().limits().timeNs();
+    Profile nearlyWhole = new TimeLimit(timeNs).fit(plan(), false).profile();
+    Profile brief = new TimeLimit(60_000_000_000L).fit(plan(), false).profile();
+
+    assertEquals(24, nearlyWhole.points().size());
+    assertTrue(nearlyWhole.blocks() < plan().profile().blocks());
+    assertEquals(12, brief.points().size());
+    assertTrue(brief.rehearsalNs() < plan().profile().rehearsalNs());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 24", "2, 12 24", "3, 12 24 12", "9, 12 24 12 12 24 12 12 24 12"})
+  void shouldMeasureTheLoneWritersInSomeBlocksOfEveryRun(int blocks, String windows) {
+    assertEquals(
+        windows,
+        plan("blocks=" + blocks).schedule().blocks().stream()
+            .map(it -> Integer.toString(it.size()))
+            .collect(Collectors.joining(" ")));
+  }
+
+  @Test
+  void shouldNotLeaveAnyLogOrLoadOutOfTheShortestRehearsal() {
+    List<Point> essential = Rehearsal.essential(plan().profile().points());
+
+    assertEquals(
+        plan().profile().points().stream()
+            .filter(it -> it.log().replicas() < 5)
+            .collect(Collectors.toSet()),
+        Set.copyOf(essential));
+    assertEquals(16, Rehearsal.essential(plan("workloads.quorum=5/3/3").profile().points()).size());
+  }
+
+  @Test
+  void shouldLeaveTheLastWindowsOfASlowRowTheOperationsThatItsP99Lacks() {
+    RunPlan plan = plan();
+    Point slow =
+        plan.profile().points().stream().filter(it -> it.writers() == 64).findFirst().orElseThrow();
+    WindowCost cost = new WindowCost(slow, plan.reuse(), DiskSpeed.TYPICAL);
+    int last = plan.profile().blocks() - 1;
+    ObservationBuilder earlier =
+        Observation.of(slow.stored(), 0, 0)
+            .time(Instant.EPOCH, 1)
+            .readings(
+                new Readings().put(Metric.COMMITS, 1_000).put(Metric.ACTIVE_NS, 1).withRatios());
+
+    assertTrue(cost.minOperations(0, List.of()) * plan.profile().blocks() >= 1_000);
+    assertEquals(250, cost.minOperations(last, List.of(earlier.ok())));
+    assertEquals(1_250, cost.minOperations(last, List.of(earlier.disturbed("a pause"))));
+  }
+
+  @Test
+  void shouldSkipTheWarmUpOnlyOfARowWhoseWritesInFlightOutlastIt() {
+    RunPlan plan = plan();
+    DiskSpeed slow = new DiskSpeed(5e6, 0.5);
+    for (Point point : plan.profile().points()) {
+      boolean waits = point.writers() == 64 && point.log().name().equals("sync");
+      WarmUp warmUp =
+          new WindowCost(point, plan.reuse(), slow).warmUp(plan.profile().limitsOf(point), false);
+
+      assertEquals(waits, warmUp.equals(WarmUp.NONE), point.id());
+    }
   }
 
   @Test
@@ -138,8 +213,8 @@ class TradeoffsPlanTest {
     RunClock clock =
         new RunClock(plan, RunClock.deadline(plan, () -> 0), DiskSpeed.TYPICAL, Floors.NONE);
     long announced = plan.estimate().likelyBytes();
-    assertTrue(clock.announcement(8).endsWith(Quantities.size(announced)));
-    List<Point> block = plan.profile().points();
+    assertTrue(clock.announcement(9).endsWith(Quantities.size(announced)));
+    List<Point> block = plan.schedule().blocks().getFirst();
     long planned = plan.likelyBytes(block, DiskSpeed.TYPICAL);
     assertTrue(planned > announced / 8 && planned < announced / 2, "a block and the warm-up");
 
@@ -162,9 +237,9 @@ class TradeoffsPlanTest {
   void shouldBeginNoBlockThatWouldEndAfterTheDeadline() {
     RunPlan limited = new TimeLimit(Duration.ofMinutes(5).toNanos()).fitWindows(plan());
 
-    assertEquals(8, blocksOf(Duration.ofSeconds(20), limited));
+    assertEquals(9, blocksOf(Duration.ofSeconds(20), limited));
     assertEquals(3, blocksOf(Duration.ofSeconds(70), limited));
-    assertEquals(8, blocksOf(Duration.ofSeconds(70), plan()));
+    assertEquals(9, blocksOf(Duration.ofSeconds(70), plan()));
   }
 
   private static int blocksOf(Duration each, RunPlan plan) {
@@ -187,9 +262,9 @@ class TradeoffsPlanTest {
 
     assertTrue(
         new RunClock(limited, deadline, new DiskSpeed(1e6, 0.1), floors)
-            .announcement(8)
+            .announcement(9)
             .contains("about 4 min,"));
     RunClock crawling = new RunClock(limited, deadline, new DiskSpeed(1e8, 0.005), floors);
-    assertThrows(UsageException.class, () -> crawling.announcement(8));
+    assertThrows(UsageException.class, () -> crawling.announcement(9));
   }
 }
