@@ -20,7 +20,7 @@ import org.ackmark.bench.subject.LogFiles;
  */
 record JvmReuse(MeasurementMethod method, Profile profile) {
   /** More blocks yield confidence intervals, which assume independent blocks. */
-  private static final int MAX_SHARING_BLOCKS = 2;
+  static final int MAX_SHARING_BLOCKS = 2;
 
   /** With compiled code, a warm-up only has to fill the queues of a new log. */
   private static final int REHEARSED_WARM_UP_SHARE = 10;

@@ -18,6 +18,7 @@ import org.ackmark.bench.profile.Change;
 import org.ackmark.bench.profile.ProfileReader;
 import org.ackmark.results.judge.crash.CrashResult;
 import org.ackmark.results.model.RunRequest;
+import org.apache.commons.lang3.math.NumberUtils;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -142,16 +143,27 @@ abstract class RunOptions extends RecordingCommand {
             .anyMatch(it -> !it.key().matches("blocks|seed|powerCuts|observation\\..*"));
   }
 
-  /** Compared builds can't share the JVM on which the profile for sweeps relies. */
+  /**
+   * Returns whether the options ask for many windows, for each of which {@code quick} would warm up
+   * a new JVM. Compared builds can't share the JVM on which the profile for sweeps relies.
+   */
   private boolean sweeps() {
     return against == null
         && handicaps.isEmpty()
         && overrides(RunCommand.ROWS_PROFILE).stream()
-            .anyMatch(it ->
-                it.texts().size() > 1
-                    && it.typed().contains(",")
-                    && !it.typed().startsWith("--ssh")
-                    && !it.key().matches(".*(variants|fault)"));
+            .anyMatch(it -> listsValues(it) || addsBlocks(it));
+  }
+
+  private static boolean listsValues(Change change) {
+    return change.texts().size() > 1
+        && change.typed().contains(",")
+        && !change.typed().startsWith("--ssh")
+        && !change.key().matches(".*(variants|fault)");
+  }
+
+  private static boolean addsBlocks(Change change) {
+    return change.key().equals("blocks")
+        && NumberUtils.toInt(change.texts().getFirst()) > JvmReuse.MAX_SHARING_BLOCKS;
   }
 
   List<Change> overrides(String name) {

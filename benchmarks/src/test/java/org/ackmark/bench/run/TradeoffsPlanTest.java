@@ -203,8 +203,8 @@ class TradeoffsPlanTest {
     Estimate slow = plan().estimate(new DiskSpeed(5_000_000, 0.05), Floors.NONE);
 
     assertTrue(plan().estimate().timeNs() < Duration.ofMinutes(5).toNanos());
-    assertTrue(slow.timeNs() > 1.3 * plan().estimate().timeNs());
-    assertTrue(slow.likelyBytes() < 0.8 * plan().estimate().likelyBytes());
+    assertTrue(slow.timeNs() > 1.3 * plan().estimate().timeNs(), slow.timeNs() + " ns");
+    assertTrue(slow.likelyBytes() < 0.8 * plan().estimate().likelyBytes(), slow.likelyBytes() + " bytes");
   }
 
   @Test
