@@ -74,7 +74,7 @@ record RunPlan(
   private static final int BLOCKS_PER_JVM = 4;
 
   /** The control of the simulated power cuts, during which their code is compiled. */
-  private static final long POWER_CUT_CONTROL_NS = 2_000_000_000L;
+  private static final long POWER_CUT_CONTROL_NS = 4_000_000_000L;
 
   /** The simulations in flight at the end of a variant's time are completed. */
   private static final long POWER_CUT_OVERRUN_NS = 1_500_000_000L;
