@@ -61,7 +61,7 @@ public record TrialResult(
   }
 
   /** Returns whether the trial gave the JIT compiler no work, although it ran often enough. */
-  public boolean isWarm() {
+  public boolean warmedUp() {
     double usedCores =
         readings.has(Metric.SPARE_CORES)
             ? readings.get(Metric.CORES) - readings.get(Metric.SPARE_CORES)

@@ -1,13 +1,13 @@
 package org.ackmark.bench.measure;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.ackmark.bench.machine.Heap;
 import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
@@ -24,16 +24,16 @@ public final class WarmWorkers implements AutoCloseable {
   /** More than the compiler still needs after a trial. */
   private static final long MAX_IDLE_CPU_NS = 500_000_000;
 
-  private final Supplier<Worker> newWorker;
+  private final Function<LogSpec, Worker> newWorker;
   private final int capacity;
   private final Map<String, Worker> workers = new LinkedHashMap<>(); // the last used one last
   private final Map<Worker, Long> idleCpuNs = new HashMap<>();
 
   public WarmWorkers(Class<?> main, Heap heap) {
-    this(() -> Worker.of(main, heap.flags()), fitting(heap));
+    this(log -> Worker.of(main, flags(log, heap, List.of())), fitting(heap));
   }
 
-  WarmWorkers(Supplier<Worker> newWorker, int capacity) {
+  WarmWorkers(Function<LogSpec, Worker> newWorker, int capacity) {
     this.newWorker = newWorker;
     this.capacity = capacity;
   }
@@ -45,22 +45,20 @@ public final class WarmWorkers implements AutoCloseable {
 
   /** Returns a pool for few JVMs that each have much to compile, and so take long to replace. */
   public static WarmWorkers compilingEagerly(Class<?> main, Heap heap) {
-    // These change when a method is compiled, not how: HotSpot would drop what waits in its queue
-    // while another log runs, put off methods while the queue is long, and use one thread.
-    List<String> flags =
-        new ArrayList<>(
-            List.of("-XX:TieredCompileTaskTimeout=600000", "-XX:Tier4LoadFeedback=1000"));
-    flags.addAll(heap.flags());
-    if (Runtime.getRuntime().availableProcessors() < 4) {
-      flags.add("-XX:CICompilerCount=3");
-    }
-    return new WarmWorkers(() -> Worker.of(main, flags), MAX_WORKERS);
+    return new WarmWorkers(
+        log -> Worker.of(main, flags(log, heap, CompilerFlags.eager())), MAX_WORKERS);
+  }
+
+  private static List<String> flags(LogSpec log, Heap heap, List<String> more) {
+    return Stream.of(heap.flags(), CompilerFlags.sparingBookkeeping(log), more)
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** Returns a pool for one of several builds. The caller checks that their JVMs fit. */
   public static WarmWorkers ofBuild(
       String classPath, Class<?> main, Heap heap, List<String> flags) {
-    return new WarmWorkers(() -> new Worker(classPath, main, heap.flags(), flags), MAX_WORKERS);
+    return new WarmWorkers(_ -> new Worker(classPath, main, heap.flags(), flags), MAX_WORKERS);
   }
 
   /**
@@ -78,12 +76,12 @@ public final class WarmWorkers implements AutoCloseable {
    * which a closed log has left busy threads.
    */
   public Worker of(LogSpec log) throws IOException {
-    return of(key(log));
+    return of(log, key(log));
   }
 
   /** Like {@link #of(LogSpec)}, for the logs that share this key. */
-  public Worker of(String key) throws IOException {
-    Worker worker = Objects.requireNonNullElseGet(workers.remove(key), newWorker);
+  public Worker of(LogSpec log, String key) throws IOException {
+    Worker worker = Objects.requireNonNullElseGet(workers.remove(key), () -> newWorker.apply(log));
     idleCpuNs.remove(worker);
     long excess = workers.values().stream().filter(Worker::running).count() + 1 - capacity;
     for (Worker idle : workers.values()) {

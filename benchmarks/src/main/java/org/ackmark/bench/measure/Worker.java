@@ -63,7 +63,7 @@ public final class Worker implements AutoCloseable {
     }
     flags.addAll(0, defaults);
     flags.addAll(overrides);
-    flags.add("-XX:CompileCommand=quiet");
+    flags.addFirst("-XX:CompileCommand=quiet");
     flags.add("-XX:CompileCommand=dontinline," + Writer.class.getName() + "::perform");
     this.command = JavaCommand.of(classPath, flags, main.getName(), List.of());
   }

@@ -132,10 +132,10 @@ final class ArmHosts implements AutoCloseable {
   ArmHost of(PlannedObservation subject) throws IOException {
     WarmWorkers ofArm = kept.get(subject.arm());
     if (ofArm != null) {
-      return ArmHost.of(ofArm.of(subject.point().id()));
+      return ArmHost.of(ofArm.of(subject.log(), subject.point().id()));
     }
     return reuse.includes(subject.point())
-        ? ArmHost.of(reused.of(reuse.jvm(subject.point())))
+        ? ArmHost.of(reused.of(subject.log(), reuse.jvm(subject.point())))
         : hosts.get(subject.arm());
   }
 

@@ -163,7 +163,7 @@ final class Rehearsal {
             .println("the warm-up of " + subject.title() + " failed: " + result.failure());
         return false;
       }
-      if (!result.isWarm()) {
+      if (!result.warmedUp()) {
         cold.add(point);
       }
     }

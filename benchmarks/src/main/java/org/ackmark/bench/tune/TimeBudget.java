@@ -102,7 +102,11 @@ record TimeBudget(Requirement requirement, long budgetNs, Scenario scenario) {
   /** Returns the planned time of a load outside of its window. */
   long overheadNs() {
     boolean nodes =
-        requirement.replicas().filter(on -> on.placement() != Placement.ONE_PROCESS).isPresent();
+        requirement
+            .replicas()
+            .filter(on ->
+                on.placement() != Placement.ONE_PROCESS && on.placement() != Placement.LOOPBACK)
+            .isPresent();
     return WarmUp.WARM_NS + SETUP_NS + (nodes ? NODES_NS : 0);
   }
 

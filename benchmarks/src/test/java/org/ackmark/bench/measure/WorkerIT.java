@@ -111,7 +111,7 @@ class WorkerIT {
 
   @Test
   void shouldNotShareAJvmAmongVariantsOrKeepMoreThanFitIntoMemory() throws Exception {
-    try (WarmWorkers workers = new WarmWorkers(() -> Worker.of(Echo.class), 2)) {
+    try (WarmWorkers workers = new WarmWorkers(_ -> Worker.of(Echo.class), 2)) {
       long sync = pid(workers.of(LogSpec.of(WalOptions.of(Variant.SYNC))));
       long group = pid(workers.of(LogSpec.of(WalOptions.of(Variant.GROUP))));
       assertNotEquals(sync, group);
