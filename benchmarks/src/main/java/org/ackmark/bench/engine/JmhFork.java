@@ -37,8 +37,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Runs JMH once, with at most one warm-up iteration and one measured iteration, in either a newly
- * forked JVM or a reused JVM. JMH writes its result to a file. The caller blocks until JMH has
- * finished.
+ * forked JVM or a reused JVM. JMH writes its result to a file, and its progress to another beside
+ * it. The caller blocks until JMH has finished.
  *
  * @param likelyBytes the expected total size of the records, so that a third-party log can prepare
  *     enough space
@@ -86,7 +86,11 @@ record JmhFork(ArmHost host, Path resultFile, long likelyBytes) {
     words.addAll(List.of("-si", Boolean.toString(assignment.turns() == null)));
     words.addAll(List.of("-prof", MeterProfiler.class.getName()));
     words.addAll(List.of("-rf", "json", "-rff", resultFile.toString()));
-    words.addAll(List.of("-v", "SILENT"));
+    // Between short windows, formatting the progress would give the compiler work.
+    words.addAll(
+        assignment.rules().rehearsed()
+            ? List.of("-v", "SILENT")
+            : List.of("-o", resultFile + ".txt"));
     if (!point.benchmark().needsFiles()) {
       words.addAll(List.of("-wi", assignment.rules().rehearsed() ? "0" : "1"));
       words.addAll(List.of("-w", time(assignment.rules().lastIterationNs())));

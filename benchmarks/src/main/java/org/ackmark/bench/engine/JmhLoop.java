@@ -21,7 +21,6 @@ public record JmhLoop(
     Window window = ready.window();
     PlannedObservation subject = window.subject();
     Path resultFile = parts.file(subject.fileName() + ".part");
-
     Long beforeNs = pulse == null ? null : pulse.p50Ns();
     TrialResult result =
         new JmhFork(window.jvm(), resultFile, window.room().likelyBytes())
