@@ -73,7 +73,7 @@ final class Rehearsal {
     return measured.withTimeNs(Math.min(MAX_REHEARSED_NS, measured.timeNs()));
   }
 
-  /** Leaves out the points that run the code of another one, only on more replicas. */
+  /** Leaves out the points that run the code of another one, only on more replicas in its JVM. */
   static List<Point> essential(List<Point> points) {
     return Groups.by(points, Rehearsal::code).values().stream()
         .flatMap(same -> {
@@ -84,7 +84,9 @@ final class Rehearsal {
   }
 
   private static List<Object> code(Point point) {
+    boolean oneJvm = point.log().replication().stream().allMatch(it -> it.placement().sharesJvm());
     return List.of(
+        oneJvm ? 1 : point.log().replicas(),
         point.log().name(),
         point.log().level(),
         point.log().replication().map(Replication::protocol),

@@ -159,6 +159,14 @@ class TradeoffsPlanTest {
   }
 
   @Test
+  void shouldNotLeaveTheProcessesOfFurtherReplicasCold() {
+    List<Point> points = plan("workloads.placement=processes").profile().points();
+
+    assertTrue(points.stream().anyMatch(it -> it.log().replicas() == 5));
+    assertEquals(Set.copyOf(points), Set.copyOf(Rehearsal.essential(points)));
+  }
+
+  @Test
   void shouldLeaveTheLastWindowsOfASlowRowTheOperationsThatItsP99Lacks() {
     RunPlan plan = plan();
     Point slow =

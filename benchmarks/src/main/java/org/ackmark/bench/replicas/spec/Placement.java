@@ -26,4 +26,9 @@ public enum Placement implements Label {
 
   /** Where replicas run in every command, unless the user places them. */
   public static final Placement DEFAULT = LOOPBACK;
+
+  /** Returns whether all replicas run in the writing process. */
+  public boolean sharesJvm() {
+    return this == ONE_PROCESS || this == LOOPBACK;
+  }
 }
