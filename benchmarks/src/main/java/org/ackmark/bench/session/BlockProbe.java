@@ -15,6 +15,7 @@ import org.ackmark.bench.machine.probe.ProbeMethod;
 import org.ackmark.bench.machine.probe.ProbePlan;
 import org.ackmark.bench.machine.probe.Setting;
 import org.ackmark.results.model.ProbePoint;
+import org.ackmark.results.model.Slo;
 
 /**
  * Measures the disk's raw write-and-sync latency at the start of a benchmark run and after every
@@ -98,10 +99,25 @@ public final class BlockProbe {
       List<Setting> rest = plan.settings().stream().filter(it -> !it.equals(REFERENCE)).toList();
       others = record(block, once(folder, plan(rest)));
       ProbePlan repeated =
-          new ProbePlan(List.of(REFERENCE), 1, REPEATED_SLICE_NS, SMALL_FILE_BYTES, SLICE_BYTES);
+          new ProbePlan(
+              List.of(REFERENCE),
+              1,
+              repeatedSliceNs(new Floors(others)),
+              SMALL_FILE_BYTES,
+              SLICE_BYTES);
       reference = new Probe(MeasuredDirectory.of(kept), repeated).keepingFiles();
     }
     return withLarge(block, folder, reference, others);
+  }
+
+  /** A slow disk needs longer for a median, and so may one whose speed is not known. */
+  static long repeatedSliceNs(Floors known) {
+    double writeNs =
+        known
+            .meanNs(DIRECT_REFERENCE.method(), DIRECT_REFERENCE.sizeBytes())
+            .orElse((double) SLICE_NS);
+    return Math.clamp(
+        (long) (2 * Slo.Statistic.P50.minCount() * writeNs), REPEATED_SLICE_NS, SLICE_NS);
   }
 
   private static Probe.Repeatable once(Path folder, ProbePlan plan) {
