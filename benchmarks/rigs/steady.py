@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 """Checks that the short windows of `ackmark run` show the steady state.
 
-    benchmarks/rigs/steady.py OUT [ARGUMENTS OF ackmark run]
+    benchmarks/rigs/steady.py OUT [OPTIONS OF ackmark run]
 
-Alternates three default runs with three runs of one block that warm up for 30 s on the disk and measure for 10 s, which
-takes 45 minutes. Runs that OUT already holds are not repeated. Prints the ratios of the medians of each row, and exits
-with 1 if one is neither within its tolerance nor within the range of the long runs.
+Alternates three runs of `quick` with three runs of one block that warm up for 30 s on the disk and measure for 10 s,
+which takes 45 minutes. Runs that OUT already holds are not repeated. Prints the ratios of the medians of each row, and
+exits with 1 if one is neither within its tolerance nor within the range of the long runs.
 """
 
 import collections
@@ -27,7 +27,7 @@ def measure(out: pathlib.Path, arguments: list[str]) -> Rows:
     """Returns the values of a run's table: medians of the valid blocks, or else of the marked ones."""
     if not out.exists():
         with out.with_suffix(".txt").open("w", encoding="utf-8") as output:
-            subprocess.run([str(ACKMARK), "run", "--out", str(out), *arguments],
+            subprocess.run([str(ACKMARK), "run", "quick", "--out", str(out), *arguments],
                            stdout=output, stderr=output, check=True)
     blocks = collections.defaultdict(list)
     for line in (out / "observations.jsonl").read_text(encoding="utf-8").splitlines():

@@ -81,8 +81,6 @@ class TutorialIT {
       if (List.of("run", "tune").contains(arguments.getFirst())) {
         arguments.add("--allow-busy");
       }
-      arguments.replaceAll(
-          word -> word.replace("blocks=3", "blocks=1")); // others take the same paths
       Process command = Program.start(arguments.toArray(String[]::new));
       String output = Program.rest(command);
       int code = command.waitFor();
