@@ -236,8 +236,13 @@ public final class ListenerQueue {
     long upTo = ended == null ? reachedLsn.getAsLong() : Long.MAX_VALUE;
     int taken;
     while (size > 0 && (taken = take(upTo, ended != null)) > 0) {
-      if (ended == null && batch[0] instanceof GroupListener first) {
-        first.beginsGroup(batchLsns[taken - 1]);
+      try {
+        if (ended == null && batch[0] instanceof GroupListener first) {
+          first.beginsGroup(batchLsns[taken - 1]);
+        }
+      } catch (OutOfMemoryError | StackOverflowError e) {
+        // The first check loads the interface. These listeners have left the queue, so they must
+        // be called now, and each then does its own work.
       }
       for (int i = 0; i < taken; i++) {
         boolean succeeds = ended == null || batchLsns[i] <= reachedLsn.getAsLong();

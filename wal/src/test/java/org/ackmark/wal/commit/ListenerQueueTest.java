@@ -41,6 +41,29 @@ class ListenerQueueTest {
     assertEquals(List.of(131L), notified);
   }
 
+  /** The error stands for one in loading the interface, when the heap or the stack is full. */
+  @Test
+  void shouldLoseNoListenerWhenTheirGroupCanNotBegin() {
+    queue.add(
+        1,
+        new GroupListener() {
+          @Override
+          public void beginsGroup(long lastLsn) {
+            throw new StackOverflowError("planned");
+          }
+
+          @Override
+          public void completed(long lsn, IOException failure) {
+            notified.add(lsn);
+          }
+        });
+    queue.add(2, noting);
+
+    queue.tell(null);
+
+    assertEquals(List.of(1L, 2L), notified);
+  }
+
   /** It was looked up before the cut, and is added after those above the cut were taken out. */
   @Test
   void shouldRefuseAListenerWhoseRecordWasCutOffMeanwhile() throws IOException {
