@@ -30,7 +30,6 @@ final class Search {
   static final String NOTHING = "nothing found";
 
   private static final PrintStream OUT = System.out;
-  private static final int STORE_ONCE_OF = 10;
 
   private Search() {}
 
@@ -70,7 +69,11 @@ final class Search {
     SplittableRandom random = new SplittableRandom(Seeds.mix(seed));
     StallingScheduler scheduler = new StallingScheduler(random.nextLong());
     Scenario scenario =
-        random.nextInt(STORE_ONCE_OF) == 0 ? new StoreScenario(random) : new LogScenario(random);
+        switch (random.nextInt(10)) {
+          case 0 -> new StoreScenario(random);
+          case 1 -> new EventLoopScenario(random);
+          default -> new LogScenario(random);
+        };
     Configuration fray = configuration(scenario, scheduler, notes);
     fray.getTestStatusObservers().add(new Reporter(seed, number, scenario));
     Throwable failure = new TestRunner(fray).run();
