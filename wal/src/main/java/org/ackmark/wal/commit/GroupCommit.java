@@ -46,7 +46,7 @@ final class GroupCommit implements CommitPolicy {
   private final AtomicBoolean leading = new AtomicBoolean();
   private final AtomicLong commits = new AtomicLong(); // all that have waited for a sync
   private final GroupDelay delay;
-  private final GroupJoinWindow window = new GroupJoinWindow();
+  private final GroupJoinWindow window;
   private final Committer committer;
 
   // guarded by leading
@@ -60,9 +60,11 @@ final class GroupCommit implements CommitPolicy {
   private volatile boolean awaitsWriters; // otherwise the window is only for calling listeners
   private volatile boolean spins; // whether the committer waits out the window awake
   private volatile boolean relays; // whether the completion thread does, after the listeners
+  private volatile boolean gathers; // whether it does so now, and is therefore in no listener
 
-  GroupCommit(LogCore core) {
+  GroupCommit(LogCore core, GroupJoinWindow window) {
     this.core = core;
+    this.window = window;
     this.progress = core.progress();
     this.delay = core.delay();
     this.committer =
@@ -202,7 +204,7 @@ final class GroupCommit implements CommitPolicy {
       return;
     }
     try {
-      long writtenBytes = gather();
+      long writtenBytes = gatherOnCompletionThread();
       window.end(); // first, so that a listener is either seen below or calls the committer
       boolean leads = isWanted() && isCompletionThreadFree();
       relaxCommitterIf(leads);
@@ -217,6 +219,15 @@ final class GroupCommit implements CommitPolicy {
     progress.announce();
     if (hasWork()) {
       committer.signal();
+    }
+  }
+
+  private long gatherOnCompletionThread() throws IOException {
+    gathers = true;
+    try {
+      return gather();
+    } finally {
+      gathers = false;
     }
   }
 
@@ -307,7 +318,8 @@ final class GroupCommit implements CommitPolicy {
       return;
     }
     long limitNs = Math.max(syncNs, linger.budgetNs());
-    long waitNs = waits ? writers.beginWait(limitNs) : ReturningWriters.LONE_RETURN_NS;
+    long waitNs =
+        waits ? writers.beginWait(limitNs) : Math.min(ReturningWriters.LONE_RETURN_NS, limitNs);
     if (callsListeners) {
       waitNs = limitNs; // the completion thread ends it sooner
     } else if (waits && awake) {
@@ -362,7 +374,7 @@ final class GroupCommit implements CommitPolicy {
   }
 
   private boolean areListenersReturning() {
-    return (spins || relays && isCompletionThreadFree())
+    return (gathers ? isCompletionThreadFree() : spins)
         && window.isAwaited()
         && !window.isComplete(commits.get())
         && progress.waiters().isEmpty();
@@ -383,6 +395,9 @@ final class GroupCommit implements CommitPolicy {
     boolean inlineNow = progress.completions().isCurrent();
     if (inline != inlineNow) {
       inline = inlineNow;
+    }
+    if (!inlineNow && !gathers) {
+      alertCommitter(); // a listener may block, and must not delay another thread's commit
     }
     if ((inlineNow || relays) && level == Level.SYNCED && window.isOpen() && !spins) {
       return; // the completion thread leads after the other listeners, or the committer does

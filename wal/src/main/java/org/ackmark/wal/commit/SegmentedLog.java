@@ -70,7 +70,7 @@ public final class SegmentedLog implements Wal, AcknowledgesByWatermark {
     return switch (core.options().variant().policy()) {
       case NEVER -> new NeverSync(core);
       case PER_COMMIT -> new PerCommitSync(core);
-      case GROUP -> new GroupCommit(core);
+      case GROUP -> new GroupCommit(core, new GroupJoinWindow());
       case PIPELINED_GROUP -> new PipelinedGroup(core);
       case INTERVAL -> new IntervalSync(core);
       case NONE -> throw new IllegalArgumentException("variant=" + core.options().variant());
