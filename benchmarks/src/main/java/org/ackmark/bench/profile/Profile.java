@@ -155,6 +155,11 @@ public record Profile(
             .toList());
   }
 
+  /** Returns a copy without the larger quorums of each workload. */
+  public Profile onFewestReplicas() {
+    return withWorkloads(workloads.stream().map(Workload::onFewestReplicas).toList());
+  }
+
   private boolean isLone(Point point) {
     return limits.sustains(point)
         && point.writers() == 1

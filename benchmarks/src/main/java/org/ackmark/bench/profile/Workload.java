@@ -67,6 +67,20 @@ record Workload(
     return replications.stream().anyMatch(Optional::isPresent);
   }
 
+  /** Returns a copy whose replicated logs all have the fewest replicas that any of them has. */
+  Workload onFewestReplicas() {
+    int fewest =
+        replications.stream()
+            .flatMap(Optional::stream)
+            .mapToInt(it -> it.quorum().n())
+            .min()
+            .orElse(1);
+    return withReplications(
+        replications.stream()
+            .filter(on -> on.stream().allMatch(it -> it.quorum().n() == fewest))
+            .toList());
+  }
+
   /** Returns the labels of the engines that it measures, such as Apache Ratis. */
   List<String> engines() {
     return enginesOf(replications).filter(variants::contains).toList();

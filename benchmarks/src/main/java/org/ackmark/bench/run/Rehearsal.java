@@ -32,7 +32,7 @@ final class Rehearsal {
    */
   private static final int MAX_STARTS = 3;
 
-  /** One in so many windows of a point may stay cold, and one in so many of a run be repeated. */
+  /** One in so many windows of a run may be repeated. */
   private static final int SHARE = 4;
 
   /** The compiler gains more from another round than from a longer window. */
@@ -49,7 +49,7 @@ final class Rehearsal {
   private final Recording recording;
   private final Map<String, Integer> starts = new HashMap<>();
   private final Set<Point> failed = new HashSet<>(); // or can't run here
-  private final Map<Point, Integer> coldWindows = new HashMap<>();
+
   private long repeatsLeft;
 
   Rehearsal(RunWindows windows, Floors floors, Deadline deadline) {
@@ -112,14 +112,10 @@ final class Rehearsal {
 
   /**
    * Returns whether a window is measured again, and counts as further rehearsal. That is so if the
-   * compiler worked in it, and its point can't lose another window without losing its interval.
+   * compiler worked in it, because leaving it out would widen its row's interval.
    */
   boolean repeats(Point point, Observation window) {
-    return reuse.rehearses(point)
-        && window.cold()
-        && coldWindows.merge(point, 1, Integer::sum)
-            > windows.profile().windowsFrom(0, point) / SHARE
-        && repeatsLeft-- > 0;
+    return reuse.rehearses(point) && window.cold() && repeatsLeft-- > 0;
   }
 
   private void run(List<Point> points) throws IOException, InterruptedException {

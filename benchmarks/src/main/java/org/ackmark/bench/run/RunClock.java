@@ -18,7 +18,7 @@ final class RunClock {
   private static final int MIN_BLOCKS = 3;
 
   /** What has passed before the deadline's clock starts: the JVM's start, and the planning. */
-  private static final long LAUNCH_NS = 4_000_000_000L;
+  private static final long LAUNCH_NS = 2_000_000_000L;
 
   /** An estimate of bytes that is off by this factor or more is corrected. */
   private static final double BYTES_TOLERANCE = 1.2;
@@ -107,6 +107,9 @@ final class RunClock {
     if (done == 0) {
       firstBlockAtNs = deadline.elapsedNs();
       return true;
+    }
+    if (done == 1 && plan.reuse().rehearsalNs() > 0) { // the first has completed the warm-up
+      firstBlockAtNs = Math.max(firstBlockAtNs, deadline.elapsedNs() - (long) plannedBlockNs());
     }
     double eachNs = (deadline.elapsedNs() - firstBlockAtNs) / (double) done;
     return deadline.allows(eachNs + (done < MIN_BLOCKS ? 0 : sustainedNs()));

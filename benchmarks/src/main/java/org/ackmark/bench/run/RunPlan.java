@@ -83,7 +83,7 @@ record RunPlan(
   static final long START_NS = 4_000_000_000L;
 
   /** Deleting the logs and writing the report. */
-  static final long END_NS = 5_000_000_000L;
+  static final long END_NS = 3_000_000_000L;
 
   /** Warming up, preparing files, probing and settling. */
   private static final long BESIDE_OPEN_LOAD_NS = 6_000_000_000L;

@@ -64,9 +64,7 @@ record RunPlanner(
     if (plan.arms().isEmpty()) {
       typed.refuse(
           "applies only to a comparison of builds; add --against, or remove it", "--margin");
-      return options.time == null
-          ? plan
-          : new TimeLimit(options.time).fit(plan, choosesBlocks(name));
+      return options.time == null ? plan : fitted(plan, name);
     }
     boolean fixed =
         choosesBlocks(name) || !plan.profile().showsResults() || plan.profile().finalists() > 0;
@@ -76,6 +74,21 @@ record RunPlanner(
     long limitNs =
         fixed ? 0 : Objects.requireNonNullElseGet(options.time, plan::defaultTimeLimitNs);
     return plan.deciding(options.marginPercent(), limitNs);
+  }
+
+  private RunPlan fitted(RunPlan plan, String name) {
+    boolean choosesQuorums =
+        options.profileIsFile()
+            || options.overrides(name).stream().anyMatch(it -> it.key().startsWith("workloads."));
+    RunPlan fitted = new TimeLimit(options.time, choosesQuorums).fit(plan, choosesBlocks(name));
+    int all = plan.profile().points().size();
+    int kept = fitted.profile().points().size();
+    if (kept < all) {
+      terminal.note(
+          "--time leaves out %s of %s measurements in each block, first those of the single writer."
+              .formatted(all - kept, all));
+    }
+    return fitted;
   }
 
   private boolean choosesBlocks(String name) {

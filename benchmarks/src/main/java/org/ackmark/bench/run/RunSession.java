@@ -335,7 +335,7 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     }
     List<Attempt> attempts;
     do {
-      attempts = windows.run(able, floors, record.unmarked());
+      attempts = windows.run(able, floors, observations());
       windows.recording().throwIfStopped();
     } while (rehearsal.repeats(
             able.getFirst().point(), attempts.getFirst().observation(floors, null))

@@ -1,6 +1,7 @@
 package org.ackmark.bench.run;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.bench.engine.DiskSpeed;
 import org.ackmark.bench.input.UsageException;
 import org.ackmark.bench.profile.Limits;
@@ -12,8 +13,10 @@ import org.ackmark.results.stats.Bisection;
 
 /**
  * Fits the plan of a single build to {@code --time}. {@link RunClock} then enforces it. Immutable.
+ *
+ * @param keepsQuorums whether the user has chosen the quorums, so that none may be left out
  */
-record TimeLimit(long timeNs) {
+record TimeLimit(long timeNs, boolean keepsQuorums) {
   private static final long MIN_WINDOW_NS = 100_000_000;
   private static final int MAX_BLOCKS = 1_000;
 
@@ -21,7 +24,11 @@ record TimeLimit(long timeNs) {
   private static final int MIN_BLOCKS = 5;
 
   /** The warm-up of a short run gets at most one of so many parts of its time. */
-  private static final int REHEARSAL_PARTS = 5;
+  private static final int REHEARSAL_PARTS = 4;
+
+  TimeLimit(long timeNs) {
+    this(timeNs, true);
+  }
 
   /** Returns the reserve for the crash tests, whose fixed work takes longer on a slower CPU. */
   static long reserveNs(RunPlan plan) {
@@ -60,18 +67,22 @@ record TimeLimit(long timeNs) {
 
   /**
    * Keeps the windows, because very short ones mislead. It gives up blocks, and if too few remain,
-   * the lone writers and a part of the warm-up. The deadline then decides how much of that is run.
+   * the lone writers with a part of the warm-up, and then the larger quorums, which no advice
+   * needs. The deadline then decides how much of that is run.
    */
   private RunPlan shortened(RunPlan plan) {
     Profile whole = plan.profile();
     int least = Math.min(MIN_BLOCKS, whole.blocks());
+    Profile brief =
+        whole
+            .withoutLoneWriters()
+            .withRehearsalNs(Math.min(whole.rehearsalNs(), timeNs / REHEARSAL_PARTS));
     RunPlan kept =
-        neededNs(plan.withBlocks(least)) <= timeNs
-            ? plan
-            : plan.withProfile(
-                whole
-                    .withoutLoneWriters()
-                    .withRehearsalNs(Math.min(whole.rehearsalNs(), timeNs / REHEARSAL_PARTS)));
+        Stream.of(whole, brief)
+            .map(plan::withProfile)
+            .filter(it -> neededNs(it.withBlocks(least)) <= timeNs)
+            .findFirst()
+            .orElseGet(() -> plan.withProfile(keepsQuorums ? brief : brief.onFewestReplicas()));
     RunPlan shortest = kept.withBlocks(1);
     require(neededNs(shortest) - shortest.followUpCost(DiskSpeed.TYPICAL, Floors.NONE).timeNs());
     int tooMany =

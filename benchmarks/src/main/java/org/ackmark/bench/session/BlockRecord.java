@@ -67,13 +67,8 @@ public final class BlockRecord {
 
   /** Returns all observations. Those of the running block lack the state of the device after it. */
   public List<Observation> observations() {
-    return UsualConditions.marked(unmarked());
-  }
-
-  /** Returns all observations, without the marks that only a comparison between them gives. */
-  public List<Observation> unmarked() {
     List<Observation> all = new ArrayList<>(ended);
     all.addAll(running);
-    return all;
+    return UsualConditions.marked(all);
   }
 }

@@ -3,7 +3,7 @@ blocks: 9
 observation:
   time: 200ms
   bytes: 256MiB # of log that may await a snapshot
-  rehearsal: 25s
+  rehearsal: 20s
   sustain: 3s
 powerCuts: 1s
 variants: [sync, group, async, mmap]

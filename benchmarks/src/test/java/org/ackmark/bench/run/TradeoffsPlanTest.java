@@ -136,6 +136,19 @@ class TradeoffsPlanTest {
     assertTrue(brief.rehearsalNs() < plan().profile().rehearsalNs());
   }
 
+  @Test
+  void shouldNotLeaveOutAQuorumThatTheUserHasChosen() {
+    long timeNs = 60_000_000_000L;
+
+    assertEquals(12, new TimeLimit(timeNs, true).fit(plan(), false).profile().points().size());
+    assertEquals(
+        Set.of(1, 3),
+        new TimeLimit(timeNs, false)
+            .fit(plan(), false).profile().points().stream()
+                .map(it -> it.log().replicas())
+                .collect(Collectors.toSet()));
+  }
+
   @ParameterizedTest
   @CsvSource({"1, 24", "2, 12 24", "3, 12 24 12", "9, 12 24 12 12 24 12 12 24 12"})
   void shouldMeasureTheLoneWritersInSomeBlocksOfEveryRun(int blocks, String windows) {
