@@ -14,8 +14,7 @@ import java.io.IOException;
  * calls all pending listeners, so that the sync covers any records that they append. If calling the
  * listeners takes longer than a sync, another thread performs the sync instead. In the variants
  * that acknowledge before a sync, it likewise writes those records, unless the listeners take over
- * 2 ms, or the write would wait for a sync or for the next segment. With the same exceptions, it
- * also writes a record whose listener is added while it has none to call and the log is idle.
+ * 2 ms, or the write would wait for a sync or for the next segment.
  *
  * <p>If the listeners of recent groups made another thread commit again at once, as with an event
  * loop, the completion thread may also wait for those commits and sync them. A listener that is

@@ -41,15 +41,15 @@ final class Completions {
   private final Parking parking = new Parking();
   private final Listeners listeners;
   private final Listeners brief;
-  private final BooleanSupplier ready = this::hasWork;
+  private final BooleanSupplier ready = this::isReady;
+
   private final Queue<Runnable> cutListeners = new ConcurrentLinkedQueue<>();
   private volatile Thread thread;
   private volatile Thread briefCaller; // calls brief listeners now; null: no thread does
   private volatile boolean closed;
   private final AtomicInteger levels = new AtomicInteger(); // a bit for each that was awaited
   private volatile boolean batched;
-  private volatile boolean summoned;
-  private Runnable whenSummoned = () -> {};
+
   private Runnable whenDone = () -> {};
 
   Completions(Progress progress) {
@@ -61,25 +61,6 @@ final class Completions {
   /** Sets what the completion thread runs each time it has called all listeners that were due. */
   void afterListeners(Runnable action) {
     whenDone = action;
-  }
-
-  /** Sets what the completion thread runs after {@link #summon}, before it calls any listener. */
-  void whenSummoned(Runnable action) {
-    whenSummoned = action;
-  }
-
-  /**
-   * Wakes the completion thread if it sleeps. Returns false if it is awake: it may then be in a
-   * listener that blocks, so the caller must give the work to another thread.
-   */
-  boolean summon() {
-    if (!parking.isParked()) {
-      return false;
-    }
-    summoned = true; // first, so that a thread which still sleeps below is sure to see it
-    boolean sleeps = parking.isParked();
-    parking.signal();
-    return sleeps;
   }
 
   /** Adds the listener unless it throws. The caller must then call {@link #added}. */
@@ -185,11 +166,7 @@ final class Completions {
     return true;
   }
 
-  private boolean hasWork() {
-    return summoned || isReady();
-  }
-
-  /** Whether the completion thread has listeners to call, or must end. */
+  /** Whether the completion thread has work. */
   boolean isReady() {
     return closed || !cutListeners.isEmpty() || listeners.isReached() || brief.isReached();
   }
@@ -203,10 +180,6 @@ final class Completions {
           return;
         }
         parking.await(ready, listeners.awaits(Level.WRITTEN) ? SPIN_NS : 0);
-        if (summoned) {
-          summoned = false;
-          whenSummoned.run();
-        }
         notifyListeners(progress.ended());
         Thread.interrupted(); // a listener's interrupt is not for later ones
         whenDone.run();

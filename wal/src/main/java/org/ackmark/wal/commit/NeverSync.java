@@ -7,9 +7,8 @@ import org.ackmark.wal.Level;
 /**
  * The commit policy that acknowledges records as soon as they are written to the operating system.
  * A blocking caller writes its own record and all earlier records; a background thread writes for
- * callers that use listeners. The completion thread does so instead if they are listeners
- * themselves, or if both threads sleep, because then only one has to be woken. Syncs only when a
- * caller requests {@link Level#SYNCED}.
+ * callers that use listeners, unless they are listeners themselves. Syncs only when a caller
+ * requests {@link Level#SYNCED}.
  *
  * <p>Virtual threads take turns: while one writes, the others park. Otherwise as many as there are
  * carriers would write single records without ever unmounting, and the rest would not run.
@@ -44,7 +43,6 @@ class NeverSync implements CommitPolicy {
     this.syncer =
         new Committer(progress, "ackmark-committer", this::hasSyncs, this::writeAndSync, SPIN_NS);
     progress.completions().afterListeners(this::writeAfterListeners);
-    progress.completions().whenSummoned(this::writeOnCompletionThread);
   }
 
   LogCore core() {
@@ -142,27 +140,25 @@ class NeverSync implements CommitPolicy {
     return progress.completions().awaits(Level.WRITTEN) && isBehind(Level.WRITTEN);
   }
 
-  /** One write serves all records that the listeners have appended, and no thread is woken. */
+  /**
+   * One write serves all records that the listeners have appended, and no thread is woken. A write
+   * that may wait for a sync is left to the writer, because all listeners would wait with it.
+   */
   private void writeAfterListeners() {
     if (deferral.isOpen()) {
-      writeOnCompletionThread();
-    }
-  }
-
-  /** Leaves to the writer what may wait for a sync, because all listeners would wait with it. */
-  private void writeOnCompletionThread() {
-    try {
-      long lsn = progress.appendedLsn();
-      if (!progress.completions().isReady() && !core.changesSegment()) {
-        writeWithoutWaiting(lsn);
-        progress.announce();
+      try {
+        long lsn = progress.appendedLsn();
+        if (!progress.completions().isReady() && !core.changesSegment()) {
+          writeWithoutWaiting(lsn);
+          progress.announce();
+        }
+      } catch (IOException e) {
+        // the log has ended, and every waiting thread knows
       }
-    } catch (IOException e) {
-      // the log has ended, and every waiting thread knows
-    }
-    deferral.end();
-    if (hasWrites()) {
-      writer.signal();
+      deferral.end();
+      if (hasWrites()) {
+        writer.signal();
+      }
     }
   }
 
@@ -186,18 +182,13 @@ class NeverSync implements CommitPolicy {
 
   @Override
   public void listenerAdded(Level level) {
-    Completions completions = progress.completions();
     if (level == Level.SYNCED) {
       syncer.signal();
-    } else if (completions.isCurrent() && completions.awaitsOnly(level)) {
-      if (deferral.begin()) {
-        writer.signal();
-      }
-    } else {
+    } else if (!progress.completions().isCurrent() || !progress.completions().awaitsOnly(level)) {
       deferral.end();
-      if (writer.isActive() || !completions.awaitsOnly(level) || !completions.summon()) {
-        writer.signal();
-      }
+      writer.signal();
+    } else if (deferral.begin()) {
+      writer.signal();
     }
   }
 

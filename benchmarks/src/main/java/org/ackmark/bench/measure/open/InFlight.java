@@ -232,11 +232,12 @@ public final class InFlight implements OpenLoop.Sender, AutoCloseable {
   }
 
   /**
-   * Callers without threads: the sender appends, and the log's completion thread reports. The data
-   * of a record are stored at the low bits of its LSN. The sender writes them before it registers
-   * the listener, and the completion thread reads them. Allocates nothing per record.
+   * Callers without threads: the sender appends, and the thread that has written or synced reports,
+   * so that no further one must wake. The data of a record are stored at the low bits of its LSN.
+   * The sender writes them before it registers the listener, and that thread reads them. Allocates
+   * nothing per record.
    */
-  private final class CallbackCaller implements Callers, AckListener {
+  private final class CallbackCaller implements Callers, AckListener.Brief {
     private final Target target;
     private final Records records;
     private final long[] intendedNs;
