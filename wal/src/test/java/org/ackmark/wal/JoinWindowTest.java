@@ -69,10 +69,12 @@ class JoinWindowTest {
       if (blocking) {
         Background.commit(wal, lsn).awaitBlocked();
       } else { // from the syncing thread, it might pass for the commit of a listener
-        Background.start(() -> {
-          wal.commit(lsn, (_, _) -> {});
-          return null;
-        }).join();
+        Background.start(
+                () -> {
+                  wal.commit(lsn, (_, _) -> {});
+                  return null;
+                })
+            .join();
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -76,7 +76,8 @@ class LauncherTest {
   @Test
   void shouldNotKeepTheOptimisingCompilerFromJvmsThatMeasure() throws Exception {
     for (String words :
-        List.of("run", "load --dry-run", "systems redis --cost", "run --out report", "jmh -- --help")) {
+        List.of(
+            "run", "load --dry-run", "systems redis --cost", "run --out report", "jmh -- --help")) {
       assertFalse(launched(Map.of(), words.split(" ")).contains(QUICK_COMPILER), words);
     }
     assertFalse(launched(Map.of(), "crash", "--exec", "db --help").contains(QUICK_COMPILER));

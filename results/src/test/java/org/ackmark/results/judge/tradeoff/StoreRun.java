@@ -156,7 +156,6 @@ public final class StoreRun {
   public String text() {
     TableStyle style = TableStyle.plain().withWidth(80);
     ResultTable table = new ResultTable(tradeoffs(), true);
-    return table.document().apart(answers().document(false)).apart(table.key())
-        .render(style);
+    return table.document().apart(answers().document(false)).apart(table.key()).render(style);
   }
 }
