@@ -43,7 +43,7 @@ class FileSystemDifferencesIT {
         Path log = volume.folder().resolve("log");
         long committed;
         Wal wal = Wal.open(log, options);
-        try (Closeable _ = () -> assertThrows(WalFailedException.class, wal::close)) {
+        try (Closeable _ = () -> closeFailed(wal)) {
           committed = commit(wal);
           fill(volume.folder().resolve("filler"));
           WalFailedException failed =
@@ -68,6 +68,15 @@ class FileSystemDifferencesIT {
           assertTrue(reopened.appendedLsn() >= committed);
         }
       }
+    }
+  }
+
+  /** Preparing a segment may fail the log between two commits, and then no record is at risk. */
+  private static void closeFailed(Wal wal) throws IOException {
+    if (wal.durableLsn() < wal.appendedLsn()) {
+      assertThrows(WalFailedException.class, wal::close);
+    } else {
+      wal.close();
     }
   }
 
