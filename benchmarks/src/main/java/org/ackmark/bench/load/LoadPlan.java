@@ -241,7 +241,7 @@ public record LoadPlan(
         && mayRepeat(point, lengthNs)
         && point.log().replication().stream()
             .map(Replication::placement)
-            .allMatch(it -> it == Placement.ONE_PROCESS || it == Placement.LOOPBACK);
+            .allMatch(Placement::sharesJvm);
   }
 
   static long arrivingNs(double records, long ratePerSecond) {

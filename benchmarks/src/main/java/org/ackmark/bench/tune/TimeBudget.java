@@ -105,7 +105,7 @@ record TimeBudget(Requirement requirement, long budgetNs, Scenario scenario) {
         requirement
             .replicas()
             .filter(on ->
-                on.placement() != Placement.ONE_PROCESS && on.placement() != Placement.LOOPBACK)
+                !on.placement().sharesJvm())
             .isPresent();
     return WarmUp.WARM_NS + SETUP_NS + (nodes ? NODES_NS : 0);
   }
