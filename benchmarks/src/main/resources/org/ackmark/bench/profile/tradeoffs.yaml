@@ -1,10 +1,10 @@
-description: Puts into the store on four logs, unreplicated and on three and five replicas, with what each survives; about two minutes.
+description: Puts into the store on four logs, unreplicated and on three and five replicas, with what each survives; about three minutes.
 blocks: 9
 observation:
-  time: 200ms
+  time: 500ms # shorter windows are flattered by the burst credits of a cloud disk
   bytes: 256MiB # of log that may await a snapshot
   rehearsal: 20s
-  sustain: 3s
+  sustain: 6s
 powerCuts: 1s
 variants: [sync, group, async, mmap]
 workloads:

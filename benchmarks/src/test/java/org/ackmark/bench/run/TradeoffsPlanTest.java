@@ -223,13 +223,11 @@ class TradeoffsPlanTest {
   void shouldAnnounceMoreTimeAndFewerBytesForASlowDisk() {
     DiskSpeed disk = new DiskSpeed(5_000_000, 0.05);
     Estimate slow = plan().estimate(disk, Floors.NONE);
-    RunPlan longer = plan("observation.time=500ms"); // beyond what the page cache absorbs
 
-    assertTrue(plan().estimate().timeNs() < Duration.ofSeconds(150).toNanos());
+    assertTrue(plan().estimate().timeNs() < Duration.ofMinutes(5).toNanos());
     assertTrue(slow.timeNs() > 1.3 * plan().estimate().timeNs());
-    assertTrue(slow.likelyBytes() < plan().estimate().likelyBytes());
-    assertTrue(
-        longer.estimate(disk, Floors.NONE).likelyBytes() < 0.8 * longer.estimate().likelyBytes());
+
+    assertTrue(slow.likelyBytes() < 0.8 * plan().estimate().likelyBytes());
   }
 
   @Test
