@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.ackmark.bench.machine.Heap;
 import org.ackmark.bench.measure.ResourceNeeds;
 import org.ackmark.bench.measure.WarmUp;
+import org.ackmark.bench.measure.WarmWorkers;
 import org.ackmark.bench.profile.LoadSubjects;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.replicas.spec.Placement;
@@ -18,6 +19,7 @@ import org.ackmark.bench.replicas.spec.Replication;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.session.Disturbance;
 import org.ackmark.bench.session.SessionOptions;
+import org.ackmark.bench.subject.LogFiles;
 import org.ackmark.bench.subject.LogSpec;
 import org.ackmark.results.judge.answer.SeparateDisk;
 import org.ackmark.results.judge.tradeoff.LoadNames;
@@ -242,6 +244,15 @@ public record LoadPlan(
         && point.log().replication().stream()
             .map(Replication::placement)
             .allMatch(Placement::sharesJvm);
+  }
+
+  /**
+   * Returns a key for the JVM of a log. The single logs of a curve share one, because they share
+   * most of their code, which each JVM would compile again.
+   */
+  String jvm(LogSpec log) {
+    boolean shares = drawsCurve() && blocks > 1 && log.recycles() && log.replication().isEmpty();
+    return shares ? new LogFiles(log).kind() : WarmWorkers.key(log);
   }
 
   static long arrivingNs(double records, long ratePerSecond) {

@@ -48,7 +48,7 @@ final class LoadWindows implements AutoCloseable {
     Point point = subject.point();
     LogSpec log = point.log();
     LoadSpace space = new LoadSpace(plan, point);
-    Worker worker = workers.of(log);
+    Worker worker = workers.of(log, plan.jvm(log));
 
     boolean mayRepeat = plan.mayRepeat(point, lengthNs);
     // A fixed warm-up must be the same for all loads, and nodes can't outlive their directories.

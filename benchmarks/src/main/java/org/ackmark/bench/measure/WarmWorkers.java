@@ -72,14 +72,9 @@ public final class WarmWorkers implements AutoCloseable {
   }
 
   /**
-   * Returns the worker for a log. Ends the least recently used one if memory is short, and those in
-   * which a closed log has left busy threads.
+   * Returns the worker of the logs that share a key. Ends the least recently used one if memory is
+   * short, and those in which a closed log has left busy threads.
    */
-  public Worker of(LogSpec log) throws IOException {
-    return of(log, key(log));
-  }
-
-  /** Like {@link #of(LogSpec)}, for the logs that share this key. */
   public Worker of(LogSpec log, String key) throws IOException {
     Worker worker = Objects.requireNonNullElseGet(workers.remove(key), () -> newWorker.apply(log));
     idleCpuNs.remove(worker);

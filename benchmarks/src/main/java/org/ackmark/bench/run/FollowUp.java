@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.machine.CompilerTime;
+import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.session.Recording;
@@ -119,6 +120,11 @@ final class FollowUp {
         return;
       }
     }
+  }
+
+  /** Returns the lengths of a row's windows and of its sustained run. */
+  Limits limits(Tradeoff row) {
+    return new WindowLength(point(row), profile()).at(row.perSecond());
   }
 
   /** Returns a block number that no window has yet. */

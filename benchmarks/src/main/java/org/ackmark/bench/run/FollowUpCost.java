@@ -35,9 +35,11 @@ record FollowUpCost(double sustainedNs, double tiebreakNs, double bytes) {
       // Nobody knows yet which rows will be recommended, so each counts with its chance.
       double runs = Math.min(1, (double) SustainedRows.USUAL_COUNT / rows.size());
       double windows = rows.size() > 1 ? (double) profile.blocks() / rows.size() : 0;
-      sustainedNs += runs * cost.rehearsedNs((double) limits.sustainNs());
-      tiebreakNs += windows * cost.rehearsedNs(windowNs);
-      bytes += runs * cost.bytes((double) limits.sustainNs()) + windows * cost.bytes(windowNs);
+      Limits own = cost.laterLimits();
+      sustainedNs += runs * cost.rehearsedNs((double) own.sustainNs());
+      tiebreakNs += windows * cost.rehearsedNs((double) own.timeNs());
+      bytes +=
+          runs * cost.bytes((double) own.sustainNs()) + windows * cost.bytes((double) own.timeNs());
     }
     return new FollowUpCost(sustainedNs, tiebreakNs, bytes);
   }

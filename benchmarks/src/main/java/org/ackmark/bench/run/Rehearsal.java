@@ -36,7 +36,7 @@ final class Rehearsal {
   private static final int SHARE = 4;
 
   /** The compiler gains more from another round than from a longer window. */
-  private static final long MAX_REHEARSED_NS = 250_000_000;
+  private static final long MAX_REHEARSED_NS = 200_000_000;
 
   /** Such records make too few commits for the compiler, so small ones are rehearsed first. */
   private static final long LARGE_RECORD_BYTES = 32 << 10;

@@ -55,12 +55,13 @@ record RunWindows(
       Point point = subject.point();
       boolean probed =
           subject.arm() == null && point.log().syncs() && !arms.reuse().rehearses(point);
+      Limits limits = new WindowLength(point, profile).after(earlier);
       long lengthNs =
           subject.inTurns()
               ? windowInTurnsNs(subjects.getFirst().point(), floors)
-              : windowNs(point, floors);
+              : windowNs(point, limits.timeNs(), floors);
       ArmHost jvm = arms.of(subject);
-      WarmUp warmUp = cost(point).warmUp(profile.limitsOf(point), jvm.isFresh());
+      WarmUp warmUp = cost(point).warmUp(limits, jvm.isFresh());
 
       windows.add(
           new Window(
@@ -136,9 +137,9 @@ record RunWindows(
   }
 
   /** A window with bursts is not extended either, and is as long as its byte limit allows. */
-  private long windowNs(Point point, Floors floors) {
+  private long windowNs(Point point, long timeNs, Floors floors) {
     BackgroundIo io = point.scenario().background();
-    long timeNs = profile.limitsOf(point).timeNs();
+
     if (io == null) {
       return timeNs;
     }

@@ -60,8 +60,7 @@ record SustainedRows(FollowUp followUp) {
 
   /** Stores each row's result as it ends, and keeps those of a resumed run. Blocks meanwhile. */
   void measure() throws IOException, InterruptedException {
-    Limits limits = followUp.profile().limits();
-    long unplannedNs = Math.min(limits.sustainNs(), Math.max(UNPLANNED_NS, limits.timeNs()));
+
     Set<Point> tried = new HashSet<>();
     while (true) {
       FollowUp.Standing now = followUp.standing();
@@ -75,6 +74,8 @@ record SustainedRows(FollowUp followUp) {
       }
       Tradeoff row = next.get();
       tried.add(followUp.point(row));
+      Limits limits = followUp.limits(row);
+      long unplannedNs = Math.min(limits.sustainNs(), Math.max(UNPLANNED_NS, limits.timeNs()));
       long windowNs = tried.size() > USUAL_COUNT ? unplannedNs : limits.sustainNs();
       Optional<Sustained> run =
           row.nearsDiskLimit() ? repeated(row, now.rows()) : checked(row, windowNs, now);
@@ -167,7 +168,7 @@ record SustainedRows(FollowUp followUp) {
 
   private Optional<Double> shortRate(Tradeoff row) throws IOException, InterruptedException {
     return followUp
-        .measure(row, followUp.profile().limits().timeNs(), followUp.nextNumber())
+        .measure(row, followUp.limits(row).timeNs(), followUp.nextNumber())
         .filter(it -> Sustained.doubt(it).isEmpty())
         .map(Throughput::of);
   }

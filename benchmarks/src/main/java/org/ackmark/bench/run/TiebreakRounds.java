@@ -25,14 +25,17 @@ record TiebreakRounds(FollowUp followUp) {
    */
   void measure(double laterNs) throws IOException, InterruptedException {
     Recording recording = followUp.recording();
-    long windowNs = followUp.profile().limits().timeNs();
+
     int left =
         WINDOWS_PER_BLOCK * followUp.profile().blocks()
             - Tiebreak.in(recording.results().path()).windows().size();
     for (int round = 0; ; round++) {
       List<Tradeoff> rivals = rivals();
       left -= rivals.size();
-      double roundNs = rivals.stream().mapToDouble(row -> followUp.costNs(row, windowNs)).sum();
+      double roundNs =
+          rivals.stream()
+              .mapToDouble(row -> followUp.costNs(row, followUp.limits(row).timeNs()))
+              .sum();
       if (rivals.size() < 2 || left < 0 || !followUp.hasTimeFor(roundNs + laterNs)) {
         return;
       }
@@ -43,7 +46,7 @@ record TiebreakRounds(FollowUp followUp) {
       int number = followUp.nextNumber();
       List<Observation> windows = new ArrayList<>();
       for (Tradeoff row : round % 2 == 0 ? rivals : rivals.reversed()) {
-        followUp.measure(row, windowNs, number).ifPresent(windows::add);
+        followUp.measure(row, followUp.limits(row).timeNs(), number).ifPresent(windows::add);
       }
       new Tiebreak(windows).addTo(recording.results());
       if (windows.stream().anyMatch(it -> it.status() == Status.FAILED)) {

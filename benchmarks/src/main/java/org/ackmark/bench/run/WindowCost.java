@@ -134,6 +134,12 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
     return fillsPageCache() && deviceNs > USABLE_BANDWIDTH * pace().cpuNs();
   }
 
+  /** Returns the limits that the row will probably have after its first window. */
+  Limits laterLimits() {
+    return new WindowLength(point, reuse.profile())
+        .at(perSecond((double) reuse.profile().limitsOf(point).timeNs()));
+  }
+
   /** Returns the rate that a window of this length will show. */
   double perSecond(double windowNs) {
     return 1e9 * operations(windowNs) / (windowNs + writeBackNs(windowNs));

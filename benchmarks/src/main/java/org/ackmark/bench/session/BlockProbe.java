@@ -37,7 +37,7 @@ public final class BlockProbe {
   private static final long SLICE_NS = 250_000_000;
 
   /** Only the median of the repeated reference counts, which needs fewer writes than a mean. */
-  private static final long REPEATED_SLICE_NS = 100_000_000;
+  private static final long REPEATED_SLICE_NS = 50_000_000;
 
   private static final long BESIDE_SLICES_NS = 100_000_000;
   private static final long FILE_BYTES = 64L << 20;

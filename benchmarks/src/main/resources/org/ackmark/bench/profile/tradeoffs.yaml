@@ -1,7 +1,7 @@
-description: Puts into the store on four logs, unreplicated and on three and five replicas, with what each survives; about three minutes.
+description: Puts into the store on four logs, unreplicated and on three and five replicas, with what each survives; about two minutes.
 blocks: 9
 observation:
-  time: 500ms # shorter windows are flattered by the burst credits of a cloud disk
+  time: 500ms # down to 200 ms for a row that writes fast
   bytes: 256MiB # of log that may await a snapshot
   rehearsal: 20s
   sustain: 6s

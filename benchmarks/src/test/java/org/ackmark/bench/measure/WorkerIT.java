@@ -112,11 +112,11 @@ class WorkerIT {
   @Test
   void shouldNotShareAJvmAmongVariantsOrKeepMoreThanFitIntoMemory() throws Exception {
     try (WarmWorkers workers = new WarmWorkers(_ -> Worker.of(Echo.class), 2)) {
-      long sync = pid(workers.of(LogSpec.of(WalOptions.of(Variant.SYNC))));
-      long group = pid(workers.of(LogSpec.of(WalOptions.of(Variant.GROUP))));
+      long sync = pid(workers.of(LogSpec.of(WalOptions.of(Variant.SYNC)), "sync"));
+      long group = pid(workers.of(LogSpec.of(WalOptions.of(Variant.GROUP)), "group"));
       assertNotEquals(sync, group);
-      assertEquals(sync, pid(workers.of(LogSpec.of(WalOptions.of(Variant.SYNC)))));
-      workers.of(LogSpec.of(WalOptions.of(Variant.ASYNC)));
+      assertEquals(sync, pid(workers.of(LogSpec.of(WalOptions.of(Variant.SYNC)), "sync")));
+      workers.of(LogSpec.of(WalOptions.of(Variant.ASYNC)), "async");
       assertTrue(ProcessHandle.of(group).isEmpty());
       assertTrue(ProcessHandle.of(sync).isPresent());
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BlockProbeTest {
   @ParameterizedTest
-  @CsvSource({"10000, 100", "200, 200", "100, 250"})
+  @CsvSource({"10000, 50", "200, 200", "100, 250"})
   void shouldNotLeaveASlowDiskTooFewWritesForAMedian(double writesPerSecond, long ms) {
     ProbePoint direct =
         new ProbePoint(

@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class JmhResults {
   /** The fields that viewers ignore when they identify a result. */
   private static final List<String> NOT_IN_KEY =
-      List.of("forks", "jvm", "jvmArgs", "primaryMetric", "secondaryMetrics");
+      List.of("forks", "jvm", "jvmArgs", "measurementTime", "primaryMetric", "secondaryMetrics");
 
   /** It also fits JMH's text table, which is then refused without a parser's message. */
   private static final String CSV = "(?s)([^\\[{\r\n]*[,;])?\\W*Benchmark.*";
