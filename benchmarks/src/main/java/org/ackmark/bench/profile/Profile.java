@@ -165,7 +165,11 @@ public record Profile(
         && point.writers() == 1
         && point.threadKind() != ThreadKind.CALLBACKS
         && !point.hasFault()
-        && points().stream().map(Point::writers).distinct().count() == 2;
+        && workloads.stream()
+                .flatMap(it -> it.values().get(Parameter.WRITERS).stream())
+                .distinct()
+                .count()
+            == 2;
   }
 
   public boolean sustains() {

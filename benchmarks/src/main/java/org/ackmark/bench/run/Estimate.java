@@ -30,13 +30,13 @@ record Estimate(Schedule schedule, long timeNs, long maxBytes, long likelyBytes)
     double bytes = (double) probes * cost.probeBytes() + stockBytes(schedule, profile.limits());
     double likely = bytes / 2;
     Set<String> running = new HashSet<>();
-    Set<Point> measured = new HashSet<>();
+
     for (List<Point> block : schedule.blocks()) {
       for (Point point : block) {
         Limits limits = profile.limitsOf(point);
         WindowCost window = new WindowCost(point, reuse, disk);
-        long lengthNs = (measured.add(point) ? limits : window.laterLimits()).timeNs();
-        double windowNs = (double) point.scenario().windowNs(lengthNs);
+
+        double windowNs = (double) point.scenario().windowNs(window.likelyLimits().timeNs());
         if (reuse.rehearses(point)) {
           double eachNs = window.rehearsedNs(windowNs);
           timeNs += eachNs;

@@ -35,7 +35,7 @@ record FollowUpCost(double sustainedNs, double tiebreakNs, double bytes) {
       // Nobody knows yet which rows will be recommended, so each counts with its chance.
       double runs = Math.min(1, (double) SustainedRows.USUAL_COUNT / rows.size());
       double windows = rows.size() > 1 ? (double) profile.blocks() / rows.size() : 0;
-      Limits own = cost.laterLimits();
+      Limits own = cost.likelyLimits();
       sustainedNs += runs * cost.rehearsedNs((double) own.sustainNs());
       tiebreakNs += windows * cost.rehearsedNs((double) own.timeNs());
       bytes +=

@@ -55,7 +55,9 @@ record RunWindows(
       Point point = subject.point();
       boolean probed =
           subject.arm() == null && point.log().syncs() && !arms.reuse().rehearses(point);
-      Limits limits = new WindowLength(point, profile).after(earlier);
+      List<Observation> ofEarlierBlocks =
+          earlier.stream().filter(it -> it.block() != subject.block()).toList();
+      Limits limits = WindowLength.after(ofEarlierBlocks).of(profile, point);
       long lengthNs =
           subject.inTurns()
               ? windowInTurnsNs(subjects.getFirst().point(), floors)

@@ -134,10 +134,11 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
     return fillsPageCache() && deviceNs > USABLE_BANDWIDTH * pace().cpuNs();
   }
 
-  /** Returns the limits that the row will probably have after its first window. */
-  Limits laterLimits() {
-    return new WindowLength(point, reuse.profile())
-        .at(perSecond((double) reuse.profile().limitsOf(point).timeNs()));
+  /** Returns the limits that the row will probably have. */
+  Limits likelyLimits() {
+    WindowLength length =
+        pace().transferNs() > pace().cpuNs() ? WindowLength.WHOLE : WindowLength.SHORT;
+    return length.of(reuse.profile(), point);
   }
 
   /** Returns the rate that a window of this length will show. */
@@ -152,7 +153,7 @@ record WindowCost(Point point, JvmReuse reuse, DiskSpeed disk) {
   }
 
   private double warmUpNs() {
-    return (double) warmUp(reuse.profile().limitsOf(point), false).expectedNs(point.log(), false);
+    return (double) warmUp(likelyLimits(), false).expectedNs(point.log(), false);
   }
 
   private boolean fillsPageCache() {

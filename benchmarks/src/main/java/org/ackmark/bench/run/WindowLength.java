@@ -1,53 +1,61 @@
 package org.ackmark.bench.run;
 
+import java.util.Collections;
 import java.util.List;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
-import org.ackmark.bench.subject.LogFiles;
-import org.ackmark.results.judge.summary.Throughput;
+import org.ackmark.results.model.Guarantee;
+import org.ackmark.results.model.Limit;
 import org.ackmark.results.model.Observation;
-import org.ackmark.results.model.Quartiles;
 
 /**
- * Shortens the measurements of a store that writes fast. Such rows cause most of a run's wear, and
- * vary least. A row on a slow disk keeps the profile's times, which it needs to outlast the disk's
- * burst credits. Immutable.
+ * How long the windows of a store last. Short ones vary little more than long ones, because most
+ * noise is the machine's drift. But they overrate a disk whose bandwidth is the limit, since it may
+ * save up credits between them.
  */
-record WindowLength(Point point, Profile profile) {
-  /** What all replicas on this machine together should log in a window. */
-  private static final double WINDOW_BYTES = 100 << 20;
+enum WindowLength {
+  SHORT,
+  WHOLE;
 
   /** A shorter window sees a burst, not the device. */
-  private static final long SHORTEST_NS = 200_000_000;
+  private static final long SHORT_NS = 200_000_000;
 
   /** Whoever asks for longer windows than this wants to see what lasts, and gets them whole. */
   private static final long LONGEST_SHORTENED_NS = 500_000_000;
 
-  /** Returns the limits after these observations. A row's first window has the full length. */
-  Limits after(List<Observation> earlier) {
-    var stored = point.stored();
-    List<Observation> own = earlier.stream().filter(it -> it.point().equals(stored)).toList();
-    List<Double> rates = List.copyOf(Throughput.byBlock(own).values());
-    return rates.isEmpty() ? profile.limitsOf(point) : at(Quartiles.medianOf(rates));
+  /** The bandwidth counts as a limit if one in so many windows names it. */
+  private static final int WINDOWS_PER_LIMITED = 4;
+
+  /**
+   * Returns the length after these windows. A log that waits for large syncs often names the
+   * bandwidth of a disk that has more, so such logs decide only if there are no others.
+   */
+  static WindowLength after(List<Observation> earlier) {
+    List<Observation> loaded =
+        earlier.stream().filter(it -> it.limit() != null && it.point().writers() > 1).toList();
+    List<Observation> unsynced =
+        loaded.stream().filter(it -> it.point().guarantee() != Guarantee.POWER_LOSS).toList();
+    List<Observation> telling = unsynced.isEmpty() ? loaded : unsynced;
+    long limited = telling.stream().filter(WindowLength::fillsDisk).count();
+    return limited > 0 && WINDOWS_PER_LIMITED * limited >= telling.size() ? WHOLE : SHORT;
   }
 
-  /** Returns the limits at this rate. A sustained run is shortened like a window. */
-  Limits at(double perSecond) {
+  private static boolean fillsDisk(Observation window) {
+    return !Collections.disjoint(
+        window.limit().causes(), List.of(Limit.Cause.BANDWIDTH, Limit.Cause.SHARED_DISK));
+  }
+
+  /** Returns the limits of a point. A sustained run is halved if its windows are shortened. */
+  Limits of(Profile profile, Point point) {
     Limits limits = profile.limitsOf(point);
-    long wholeNs = limits.timeNs();
-    if (!limits.sustains(point)
-        || point.hasFault()
-        || point.scenario().background() != null
-        || wholeNs > LONGEST_SHORTENED_NS) {
-      return limits;
-    }
-    double bytesPerNs =
-        perSecond / 1e9 * point.recordBytes() * new LogFiles(point.log()).replicasHere();
-    long timeNs =
-        Math.clamp((long) (WINDOW_BYTES / bytesPerNs), Math.min(SHORTEST_NS, wholeNs), wholeNs);
-    return limits
-        .withTimeNs(timeNs)
-        .withSustainNs(Math.round((double) limits.sustainNs() * timeNs / wholeNs));
+    boolean shortens =
+        this == SHORT
+            && limits.sustains(point)
+            && !point.hasFault()
+            && point.scenario().background() == null
+            && limits.timeNs() > SHORT_NS
+            && limits.timeNs() <= LONGEST_SHORTENED_NS;
+    return shortens ? limits.withTimeNs(SHORT_NS).withSustainNs(limits.sustainNs() / 2) : limits;
   }
 }

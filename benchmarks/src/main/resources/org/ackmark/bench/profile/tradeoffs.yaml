@@ -1,10 +1,10 @@
 description: Puts into the store on four logs, unreplicated and on three and five replicas, with what each survives; about two minutes.
 blocks: 9
 observation:
-  time: 500ms # down to 200 ms for a row that writes fast
+  time: 500ms # 200 ms unless the disk's bandwidth is a limit
   bytes: 256MiB # of log that may await a snapshot
   rehearsal: 20s
-  sustain: 6s
+  sustain: 6s # half of that after such short windows
 powerCuts: 1s
 variants: [sync, group, async, mmap]
 workloads:

@@ -227,7 +227,9 @@ class TradeoffsPlanTest {
     assertTrue(plan().estimate().timeNs() < Duration.ofMinutes(5).toNanos());
     assertTrue(slow.timeNs() > 1.3 * plan().estimate().timeNs());
 
-    assertTrue(slow.likelyBytes() < 0.8 * plan().estimate().likelyBytes());
+    RunPlan whole = plan("observation.time=600ms"); // as long on either disk
+    assertTrue(
+        whole.estimate(disk, Floors.NONE).likelyBytes() < 0.8 * whole.estimate().likelyBytes());
   }
 
   @Test

@@ -2,45 +2,67 @@ package org.ackmark.bench.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Instant;
 import java.util.List;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
 import org.ackmark.bench.profile.ProfileReader;
+import org.ackmark.results.model.Limit;
+import org.ackmark.results.model.Observation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class WindowLengthTest {
-  private static WindowLength length(String... changes) {
-    Profile profile = ProfileReader.read("tradeoffs", List.of(changes));
-    Point alone =
-        profile.points().stream()
-            .filter(it -> it.writers() == 64 && it.log().replicas() == 1)
-            .findFirst()
-            .orElseThrow();
-    return new WindowLength(alone, profile);
+  private static final Profile PROFILE = ProfileReader.read("tradeoffs");
+
+  private static Point row(String log) {
+    return PROFILE.points().stream()
+        .filter(it -> it.writers() == 64 && it.log().replicas() == 1 && it.log().name().equals(log))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Observation window(String log, Limit.Cause cause) {
+    return Observation.of(row(log).stored(), 0, 0)
+        .time(Instant.EPOCH, 1)
+        .metric("cores", 2.0)
+        .limit(new Limit(cause, "Evidence.", "Advice."))
+        .ok();
   }
 
   /** A volume of 40 MiB/s with burst credits showed 1.6 times its rate in windows of 200 ms. */
   @ParameterizedTest
-  @CsvSource({"40000, 500, 6000", "200000, 500, 6000", "256000, 400, 4800", "2000000, 200, 2400"})
-  void shouldNotShortenTheWindowsOfASlowDisk(double perSecond, long windowMs, long sustainMs) {
-    Limits limits = length().at(perSecond);
-
-    assertEquals(windowMs, Math.round(limits.timeNs() / 1e6));
-    assertEquals(sustainMs, Math.round(limits.sustainNs() / 1e6));
+  @CsvSource({"async, BANDWIDTH, WHOLE", "async, ONE_CORE, SHORT", "group, BANDWIDTH, SHORT"})
+  void shouldNotShortenTheWindowsOfADiskWhoseBandwidthIsTheLimit(
+      String log, Limit.Cause cause, WindowLength length) {
+    assertEquals(
+        length,
+        WindowLength.after(List.of(window("mmap", Limit.Cause.ONE_CORE), window(log, cause))));
   }
 
   @Test
-  void shouldNotGuessTheLengthOfTheFirstWindow() {
-    assertEquals(500_000_000, length().after(List.of()).timeNs());
+  void shouldNotOverlookTheBandwidthInARunOfDurableLogs() {
+    assertEquals(
+        WindowLength.WHOLE, WindowLength.after(List.of(window("group", Limit.Cause.BANDWIDTH))));
+    assertEquals(WindowLength.SHORT, WindowLength.after(List.of()));
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {100, 2000})
-  void shouldNotOverrideAShortOrALongWindowThatTheUserHasChosen(long ms) {
-    assertEquals(ms * 1_000_000, length("observation.time=" + ms + "ms").at(2e6).timeNs());
+  @CsvSource({
+    "SHORT, 100, 100, 6",
+    "SHORT, 500, 200, 3",
+    "SHORT, 2000, 2000, 6",
+    "WHOLE, 500, 500, 6"
+  })
+  void shouldNotOverrideAShortOrALongWindowThatTheUserHasChosen(
+      WindowLength length, long askedMs, long ms, long sustainS) {
+    Profile profile =
+        ProfileReader.read("tradeoffs", List.of("observation.time=" + askedMs + "ms"));
+    Limits limits = length.of(profile, row("async"));
+
+    assertEquals(ms * 1_000_000, limits.timeNs());
+    assertEquals(sustainS * 1_000_000_000, limits.sustainNs());
   }
 }

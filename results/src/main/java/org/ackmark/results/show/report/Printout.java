@@ -216,7 +216,8 @@ public record Printout(
       text.apart(verbose ? TuneText.document(tuned) : TuneText.brief(tuned))
           .apart(sections.section(RunSections.Topic.BACKGROUND, verbose));
     } else if (sections.isOffered() && sections.isTuning()) {
-      text.paragraph("The search has no answer. Its measurements are in --format csv.");
+      List<Observation> loads = view.observations();
+      text.apart(TuneText.unfinished(LoadNames.of(view.run().profile(), loads), loads));
     } else {
       text.apart(sections.document(verbose));
     }

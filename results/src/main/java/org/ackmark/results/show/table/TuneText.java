@@ -1,17 +1,23 @@
 package org.ackmark.results.show.table;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ackmark.results.judge.answer.SizeLatencies;
+import org.ackmark.results.judge.summary.Summary;
+import org.ackmark.results.judge.tradeoff.LoadNames;
 import org.ackmark.results.judge.tune.Alternative;
 import org.ackmark.results.judge.tune.KnobCurve;
 import org.ackmark.results.judge.tune.TuneResult;
 import org.ackmark.results.judge.tune.TunedSetting;
 import org.ackmark.results.judge.tune.TunedSetting.Place;
+import org.ackmark.results.model.Metric;
+import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Quantities;
+import org.ackmark.results.model.Replication;
 import org.ackmark.results.model.Terms;
 import org.ackmark.results.text.Columns;
 import org.ackmark.results.text.Document;
@@ -88,6 +94,44 @@ public final class TuneText {
 
   private static String time(Long ns) {
     return ns == null ? "" : Quantities.time(ns);
+  }
+
+  /**
+   * Returns what a search that was stopped has measured, with the lowest p99 of each rate first.
+   */
+  public static Document unfinished(LoadNames names, List<Observation> loads) {
+    List<Summary> tried =
+        Summary.of(loads).stream()
+            .filter(it -> responseP99Ns(it) != null)
+            .sorted(
+                Comparator.comparing((Summary it) ->
+                        Replication.of(it.point()).map(Replication::replicas).orElse(0))
+                    .thenComparing(TuneText::offered)
+                    .thenComparing(TuneText::responseP99Ns))
+            .toList();
+    Document text =
+        new Document(INDENT)
+            .paragraph(
+                "The search has no answer, so none of these settings is verified. --format csv has"
+                    + " all measurements.");
+    return tried.isEmpty()
+        ? text
+        : text.space()
+            .table(
+                Columns.of(tried)
+                    .text("setting", it -> names.of(it.point()))
+                    .number("rate", it -> rate(offered(it)))
+                    .number("p99", it -> time(responseP99Ns(it)))
+                    .number("tests", it -> Integer.toString(it.used())));
+  }
+
+  private static long offered(Summary load) {
+    return (long) load.point().offeredPerSecond();
+  }
+
+  private static Long responseP99Ns(Summary load) {
+    Double ns = load.metrics().get(Metric.RESPONSE_P99_NS.label());
+    return ns == null ? null : Long.valueOf(Math.round(ns));
   }
 
   public static Document document(TuneResult result) {
