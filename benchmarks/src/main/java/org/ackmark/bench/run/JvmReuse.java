@@ -22,9 +22,6 @@ record JvmReuse(MeasurementMethod method, Profile profile) {
   /** More blocks yield confidence intervals, which assume independent blocks. */
   static final int MAX_SHARING_BLOCKS = 2;
 
-  /** With compiled code, a warm-up only has to fill the queues of a new log. */
-  private static final int REHEARSED_WARM_UP_SHARE = 10;
-
   /** Compared builds get forks, and so does a fixed warm-up, which must be equal for all points. */
   static JvmReuse of(Profile profile, List<RunArm> arms) {
     if (!arms.isEmpty()) {
@@ -130,7 +127,7 @@ record JvmReuse(MeasurementMethod method, Profile profile) {
     }
     WarmUp given = limits.warmUpOf(point);
     if (rehearses(point)) {
-      return given.automatic() ? WarmUp.fixed(limits.timeNs() / REHEARSED_WARM_UP_SHARE) : given;
+      return given.automatic() ? WindowLength.warmUp(limits.timeNs()) : given;
     }
     if (replicatedWarmUpNs() > 0 && !given.automatic()) { // that one is meant for forks
       given = WarmUp.fixed(Math.min(given.ns(), limits.timeNs() / 2));

@@ -2,6 +2,7 @@ package org.ackmark.bench.run;
 
 import java.util.Collections;
 import java.util.List;
+import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
 import org.ackmark.bench.profile.Profile;
@@ -44,6 +45,14 @@ enum WindowLength {
   private static boolean fillsDisk(Observation window) {
     return !Collections.disjoint(
         window.limit().causes(), List.of(Limit.Cause.BANDWIDTH, Limit.Cause.SHARED_DISK));
+  }
+
+  /**
+   * Returns the warm-up of a window in a JVM that has rehearsed. It only has to fill the queues of
+   * a new log, but before a long window it also uses up the credits that the disk has saved.
+   */
+  static WarmUp warmUp(long windowNs) {
+    return WarmUp.fixed(windowNs / (windowNs <= SHORT_NS ? 10 : 4));
   }
 
   /** Returns the limits of a point. A sustained run is halved if its windows are shortened. */
