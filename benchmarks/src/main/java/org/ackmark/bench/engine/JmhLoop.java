@@ -29,9 +29,10 @@ public record JmhLoop(
                 ready.assignment(!rehearsal),
                 ready.iterationNs(),
                 ready.turns() == null ? 1 : ready.turns().takers());
+    ClosedLoopBottleneck limit = ClosedLoopBottleneck.in(ready.folder());
     if (rehearsal) {
       return new ObservationAttempt(
-          subject, ready.log(), ready.startedAt(), result, null, null, null);
+          subject, ready.log(), ready.startedAt(), result, null, null, limit);
     }
     result = checked(ready, ready.examined(result));
     if (result.failure() == null && !subject.isFollowUp()) {
@@ -42,7 +43,6 @@ public record JmhLoop(
           ready.turns() != null || log.syncsOnlyOnRequest() || log.defersSyncs() || sustains);
       parts.done(resultFile, subject.fileName());
     }
-    ClosedLoopBottleneck limit = ClosedLoopBottleneck.in(ready.folder());
     ready.settle();
     Long afterNs = pulse == null ? null : pulse.p50Ns();
     return new ObservationAttempt(

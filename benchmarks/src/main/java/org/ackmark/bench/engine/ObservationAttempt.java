@@ -28,7 +28,7 @@ import org.ackmark.results.model.Readings;
  * @param result the result from the benchmark JVM
  * @param diskBeforeNs the disk's median just before it; null, like the next, if the disk is not
  *     used
- * @param limit identifies the bottleneck; null in a rehearsal
+ * @param limit identifies the bottleneck
  */
 public record ObservationAttempt(
     PlannedObservation subject,

@@ -124,7 +124,7 @@ final class FollowUp {
 
   /** Returns the lengths of a row's windows and of its sustained run. */
   Limits limits(Tradeoff row) {
-    return WindowLength.after(blocks).of(profile(), point(row));
+    return rehearsal.lengthAfter(blocks).of(profile(), point(row));
   }
 
   /** Returns a block number that no window has yet. */

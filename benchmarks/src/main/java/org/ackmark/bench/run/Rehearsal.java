@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.ackmark.bench.engine.Attempt;
 import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.profile.Limits;
@@ -45,15 +47,18 @@ final class Rehearsal {
 
   private final RunWindows windows;
   private final Deadline deadline;
+  private final Floors floors;
   private final JvmReuse reuse;
   private final Recording recording;
   private final Map<String, Integer> starts = new HashMap<>();
   private final Set<Point> failed = new HashSet<>(); // or can't run here
 
+  private final Map<Point, Observation> lastWindows = new HashMap<>();
   private long repeatsLeft;
 
   Rehearsal(RunWindows windows, Floors floors, Deadline deadline) {
     this.deadline = deadline;
+    this.floors = floors;
     this.windows = windows;
     this.reuse = windows.arms().reuse();
     this.recording = windows.recording();
@@ -118,6 +123,12 @@ final class Rehearsal {
     return reuse.rehearses(point) && window.cold() && repeatsLeft-- > 0;
   }
 
+  /** Returns the length of further windows, to judge by the rehearsal and by these blocks. */
+  WindowLength lengthAfter(List<Observation> blocks) {
+    return WindowLength.after(
+        Stream.concat(lastWindows.values().stream(), blocks.stream()).toList());
+  }
+
   private void run(List<Point> points) throws IOException, InterruptedException {
     recording
         .console()
@@ -151,7 +162,8 @@ final class Rehearsal {
       Point point = cold.remove();
       PlannedObservation subject = new PlannedObservation(0, 0, change.apply(point), null);
       recording.console().overwrite("warming up: " + subject.title());
-      TrialResult result = windows.unrecorded(subject);
+      Attempt attempt = windows.unrecorded(subject);
+      TrialResult result = attempt.result();
       recording.throwIfStopped();
       if (result.failure() != null) {
         failed.add(point);
@@ -161,6 +173,7 @@ final class Rehearsal {
             .println("the warm-up of " + subject.title() + " failed: " + result.failure());
         return false;
       }
+      lastWindows.put(point, attempt.observation(floors, null));
       if (!result.warmedUp()) {
         cold.add(point);
       }

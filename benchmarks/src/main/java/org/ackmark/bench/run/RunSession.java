@@ -333,9 +333,13 @@ sealed class RunSession implements Experiment permits CostAndLoss {
     if (able.isEmpty()) {
       return;
     }
+    List<Observation> soFar = observations();
+    int block = able.getFirst().block();
+    WindowLength length =
+        rehearsal.lengthAfter(soFar.stream().filter(it -> it.block() != block).toList());
     List<Attempt> attempts;
     do {
-      attempts = windows.run(able, floors, observations());
+      attempts = windows.run(able, floors, length, soFar);
       windows.recording().throwIfStopped();
     } while (rehearsal.repeats(
             able.getFirst().point(), attempts.getFirst().observation(floors, null))

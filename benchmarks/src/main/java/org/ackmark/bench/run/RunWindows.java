@@ -13,7 +13,6 @@ import org.ackmark.bench.engine.PlannedObservation;
 import org.ackmark.bench.engine.Runner;
 import org.ackmark.bench.engine.Window;
 import org.ackmark.bench.measure.Trial;
-import org.ackmark.bench.measure.TrialResult;
 import org.ackmark.bench.measure.TrialRules;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.profile.Limits;
@@ -48,16 +47,18 @@ record RunWindows(
    * @param floors show how fast files can be written here
    * @param earlier the observations of the run so far
    */
-  List<Attempt> run(List<PlannedObservation> subjects, Floors floors, List<Observation> earlier)
+  List<Attempt> run(
+      List<PlannedObservation> subjects,
+      Floors floors,
+      WindowLength length,
+      List<Observation> earlier)
       throws IOException, InterruptedException {
     List<Window> windows = new ArrayList<>();
     for (PlannedObservation subject : subjects) {
       Point point = subject.point();
       boolean probed =
           subject.arm() == null && point.log().syncs() && !arms.reuse().rehearses(point);
-      List<Observation> ofEarlierBlocks =
-          earlier.stream().filter(it -> it.block() != subject.block()).toList();
-      Limits limits = WindowLength.after(ofEarlierBlocks).of(profile, point);
+      Limits limits = length.of(profile, point);
       long lengthNs =
           subject.inTurns()
               ? windowInTurnsNs(subjects.getFirst().point(), floors)
@@ -78,20 +79,18 @@ record RunWindows(
   }
 
   /** Runs a point as it will be measured, but for longer, and stores nothing. */
-  TrialResult unrecorded(PlannedObservation subject) throws IOException, InterruptedException {
+  Attempt unrecorded(PlannedObservation subject) throws IOException, InterruptedException {
     Point point = subject.point();
     Limits limits = Rehearsal.limits(profile.limitsOf(point));
     long lengthNs = point.scenario().windowNs(2 * limits.timeNs());
-    return runner
-        .run(
-            new Window(
-                subject,
-                lengthNs,
-                rules(subject, cost(point).warmUp(limits, true), List.of()).rehearsedWith(0),
-                room(point, Floors.NONE, true, lengthNs, false),
-                arms.of(subject),
-                new JmhLoop(parts, null, 0, false, /* rehearsal= */ true)))
-        .result();
+    return runner.run(
+        new Window(
+            subject,
+            lengthNs,
+            rules(subject, cost(point).warmUp(limits, true), List.of()).rehearsedWith(0),
+            room(point, Floors.NONE, true, lengthNs, false),
+            arms.of(subject),
+            new JmhLoop(parts, null, 0, false, /* rehearsal= */ true)));
   }
 
   /**

@@ -34,7 +34,10 @@ enum WindowLength {
    */
   static WindowLength after(List<Observation> earlier) {
     List<Observation> loaded =
-        earlier.stream().filter(it -> it.limit() != null && it.point().writers() > 1).toList();
+        earlier.stream()
+            .filter(it -> it.point().writers() > 1 && it.limit() != null)
+            .filter(it -> it.limit().cause() != Limit.Cause.COMPILER)
+            .toList();
     List<Observation> unsynced =
         loaded.stream().filter(it -> it.point().guarantee() != Guarantee.POWER_LOSS).toList();
     List<Observation> telling = unsynced.isEmpty() ? loaded : unsynced;
