@@ -127,7 +127,7 @@ record JvmReuse(MeasurementMethod method, Profile profile) {
     }
     WarmUp given = limits.warmUpOf(point);
     if (rehearses(point)) {
-      return given.automatic() ? WindowLength.warmUp(limits.timeNs()) : given;
+      return given.automatic() ? WindowLength.warmUp(limits, point) : given;
     }
     if (replicatedWarmUpNs() > 0 && !given.automatic()) { // that one is meant for forks
       given = WarmUp.fixed(Math.min(given.ns(), limits.timeNs() / 2));

@@ -25,6 +25,9 @@ enum WindowLength {
   /** Whoever asks for longer windows than this wants to see what lasts, and gets them whole. */
   private static final long LONGEST_SHORTENED_NS = 500_000_000;
 
+  /** A second of credits lasts about this long at four times the disk's steady rate. */
+  private static final long CREDITS_NS = 350_000_000;
+
   /** The bandwidth counts as a limit if one in so many windows names it. */
   private static final int WINDOWS_PER_LIMITED = 4;
 
@@ -54,8 +57,10 @@ enum WindowLength {
    * Returns the warm-up of a window in a JVM that has rehearsed. It only has to fill the queues of
    * a new log, but before a long window it also uses up the credits that the disk has saved.
    */
-  static WarmUp warmUp(long windowNs) {
-    return WarmUp.fixed(windowNs / (windowNs <= SHORT_NS ? 10 : 4));
+  static WarmUp warmUp(Limits limits, Point point) {
+    long windowNs = limits.timeNs();
+    long leastNs = limits.sustains(point) ? Math.min(windowNs, CREDITS_NS) : 0;
+    return WarmUp.fixed(windowNs <= SHORT_NS ? windowNs / 10 : Math.max(windowNs / 4, leastNs));
   }
 
   /** Returns the limits of a point. A sustained run is halved if its windows are shortened. */
