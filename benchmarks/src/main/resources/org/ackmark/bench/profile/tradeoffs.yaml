@@ -1,4 +1,4 @@
-description: Puts into the store on four logs, unreplicated and on three and five replicas, with what each survives; about two minutes.
+description: Puts into the store on four logs, unreplicated and on three and five replicas, with what each survives; two to three minutes.
 blocks: 9
 observation:
   time: 500ms # 200 ms unless the disk's bandwidth is a limit
