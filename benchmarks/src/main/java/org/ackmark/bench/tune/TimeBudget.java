@@ -4,7 +4,6 @@ import java.util.concurrent.TimeUnit;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.objective.ReplicaTerms;
 import org.ackmark.bench.objective.Requirement;
-import org.ackmark.bench.replicas.spec.Placement;
 import org.ackmark.bench.scenario.Scenario;
 import org.ackmark.bench.tune.SettingTrials.Stage;
 import org.ackmark.results.judge.answer.SeparateDisk;
@@ -101,12 +100,7 @@ record TimeBudget(Requirement requirement, long budgetNs, Scenario scenario) {
 
   /** Returns the planned time of a load outside of its window. */
   long overheadNs() {
-    boolean nodes =
-        requirement
-            .replicas()
-            .filter(on ->
-                !on.placement().sharesJvm())
-            .isPresent();
+    boolean nodes = requirement.replicas().filter(on -> !on.placement().sharesJvm()).isPresent();
     return WarmUp.WARM_NS + SETUP_NS + (nodes ? NODES_NS : 0);
   }
 
