@@ -106,7 +106,7 @@ public final class TuneText {
             .sorted(
                 Comparator.comparing((Summary it) ->
                         Replication.of(it.point()).map(Replication::replicas).orElse(0))
-                    .thenComparing(TuneText::offered)
+                    .thenComparingLong(TuneText::offered)
                     .thenComparing(TuneText::responseP99Ns))
             .toList();
     Document text =
