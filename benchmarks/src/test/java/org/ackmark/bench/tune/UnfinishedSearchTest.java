@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.ackmark.results.judge.load.RateTrial;
 import org.ackmark.results.judge.tradeoff.LoadNames;
+import org.ackmark.results.judge.tradeoff.LossEvidence;
+import org.ackmark.results.judge.tradeoff.Tradeoffs;
 import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.show.table.TuneText;
@@ -21,7 +23,9 @@ class UnfinishedSearchTest {
     long p99Ns = RateTrial.of(first.getFirst()).response().p99Ns();
 
     String text =
-        TuneText.unfinished(LoadNames.of(run.run().profile(), first), first)
+        TuneText.unfinished(
+                LoadNames.of(run.run().profile(), first),
+                Tradeoffs.ofRates(first, LossEvidence.NONE, null))
             .render(TableStyle.plain());
 
     assertTrue(text.contains("none of these settings is verified"), text);

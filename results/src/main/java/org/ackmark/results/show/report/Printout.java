@@ -216,8 +216,8 @@ public record Printout(
       text.apart(verbose ? TuneText.document(tuned) : TuneText.brief(tuned))
           .apart(sections.section(RunSections.Topic.BACKGROUND, verbose));
     } else if (sections.isOffered() && sections.isTuning()) {
-      List<Observation> loads = view.observations();
-      text.apart(TuneText.unfinished(LoadNames.of(view.run().profile(), loads), loads));
+      LoadNames names = LoadNames.of(view.run().profile(), view.observations());
+      text.apart(TuneText.unfinished(names, view.tradeoffs()));
     } else {
       text.apart(sections.document(verbose));
     }

@@ -9,13 +9,14 @@ import java.util.stream.Stream;
 import org.ackmark.results.judge.answer.SizeLatencies;
 import org.ackmark.results.judge.summary.Summary;
 import org.ackmark.results.judge.tradeoff.LoadNames;
+import org.ackmark.results.judge.tradeoff.Tradeoff;
+import org.ackmark.results.judge.tradeoff.Tradeoffs;
 import org.ackmark.results.judge.tune.Alternative;
 import org.ackmark.results.judge.tune.KnobCurve;
 import org.ackmark.results.judge.tune.TuneResult;
 import org.ackmark.results.judge.tune.TunedSetting;
 import org.ackmark.results.judge.tune.TunedSetting.Place;
 import org.ackmark.results.model.Metric;
-import org.ackmark.results.model.Observation;
 import org.ackmark.results.model.Quantities;
 import org.ackmark.results.model.Replication;
 import org.ackmark.results.model.Terms;
@@ -99,9 +100,10 @@ public final class TuneText {
   /**
    * Returns what a search that was stopped has measured, with the lowest p99 of each rate first.
    */
-  public static Document unfinished(LoadNames names, List<Observation> loads) {
+  public static Document unfinished(LoadNames names, List<Tradeoffs> tables) {
     List<Summary> tried =
-        Summary.of(loads).stream()
+        Tradeoffs.allRows(tables).stream()
+            .map(Tradeoff::summary)
             .filter(it -> responseP99Ns(it) != null)
             .sorted(
                 Comparator.comparing((Summary it) ->
