@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CoverageTest {
   private static final int RUNS = 1_000;
   private static final double NOISE = 0.1; // of the machine, and as much again of each window
-  private static final double WINDOW_S = 0.75; // with its gap
+  private static final double WINDOW_S = 0.45; // with its gap
   private static final double PRECISE = 1.15;
   private static final Profile PROFILE = ProfileReader.read("tradeoffs");
   private static final List<Point> ROWS = PROFILE.withoutLoneWriters().points();
