@@ -2,6 +2,8 @@ package org.ackmark.bench.run;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -54,6 +56,7 @@ final class Rehearsal {
   private final Set<Point> failed = new HashSet<>(); // or can't run here
 
   private final Map<Point, Observation> lastWindows = new HashMap<>();
+  private final List<Observation> tooShort = new ArrayList<>();
   private long repeatsLeft;
 
   Rehearsal(RunWindows windows, Floors floors, Deadline deadline) {
@@ -116,17 +119,27 @@ final class Rehearsal {
   }
 
   /**
-   * Returns whether a window is measured again, and counts as further rehearsal. That is so if the
-   * compiler worked in it, because leaving it out would widen its row's interval.
+   * Returns whether a window is measured again, and counts as further rehearsal. That is so if it
+   * shows that it was too short for this disk. It is also so if the compiler worked in it, because
+   * leaving it out would widen its row's interval.
+   *
+   * @param stored the run's observations before this window
    */
-  boolean repeats(Point point, Observation window) {
+  boolean repeats(Point point, Observation window, List<Observation> stored) {
+    if (lengthAfter(stored).overrates(windows.profile(), point, window, evidence(stored))) {
+      tooShort.add(window);
+      return true;
+    }
     return reuse.rehearses(point) && window.cold() && repeatsLeft-- > 0;
   }
 
-  /** Returns the length of further windows, to judge by the rehearsal and by these blocks. */
-  WindowLength lengthAfter(List<Observation> blocks) {
-    return WindowLength.after(
-        Stream.concat(lastWindows.values().stream(), blocks.stream()).toList());
+  /** Returns the length of the next window, to judge by the rehearsal and by these stored ones. */
+  WindowLength lengthAfter(List<Observation> stored) {
+    return WindowLength.after(evidence(stored));
+  }
+
+  private List<Observation> evidence(List<Observation> stored) {
+    return Stream.of(lastWindows.values(), tooShort, stored).flatMap(Collection::stream).toList();
   }
 
   private void run(List<Point> points) throws IOException, InterruptedException {

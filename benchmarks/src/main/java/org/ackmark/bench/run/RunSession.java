@@ -334,15 +334,12 @@ sealed class RunSession implements Experiment permits CostAndLoss {
       return;
     }
     List<Observation> soFar = observations();
-    int block = able.getFirst().block();
-    WindowLength length =
-        rehearsal.lengthAfter(soFar.stream().filter(it -> it.block() != block).toList());
     List<Attempt> attempts;
     do {
-      attempts = windows.run(able, floors, length, soFar);
+      attempts = windows.run(able, floors, rehearsal.lengthAfter(soFar), soFar);
       windows.recording().throwIfStopped();
     } while (rehearsal.repeats(
-            able.getFirst().point(), attempts.getFirst().observation(floors, null))
+            able.getFirst().point(), attempts.getFirst().observation(floors, null), soFar)
         && clock.allowsWindow(able.getFirst().point()));
     attempts.forEach(attempt -> keep(attempt.subject(), attempt, progress, last));
   }

@@ -2,6 +2,7 @@ package org.ackmark.bench.run;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.ackmark.bench.measure.WarmUp;
 import org.ackmark.bench.profile.Limits;
 import org.ackmark.bench.profile.Point;
@@ -63,16 +64,30 @@ enum WindowLength {
     return WarmUp.fixed(windowNs <= SHORT_NS ? windowNs / 10 : Math.max(windowNs / 4, leastNs));
   }
 
+  /**
+   * Returns whether a window of this length may have run on saved credits. The rehearsal can't
+   * always tell, because the JIT compiler may be the limit of all its windows.
+   */
+  boolean overrates(Profile profile, Point point, Observation window, List<Observation> earlier) {
+    return shortens(profile, point)
+        && after(Stream.concat(earlier.stream(), Stream.of(window)).toList()) == WHOLE;
+  }
+
   /** Returns the limits of a point. A sustained run is halved if its windows are shortened. */
   Limits of(Profile profile, Point point) {
     Limits limits = profile.limitsOf(point);
-    boolean shortens =
-        this == SHORT
-            && limits.sustains(point)
-            && !point.hasFault()
-            && point.scenario().background() == null
-            && limits.timeNs() > SHORT_NS
-            && limits.timeNs() <= LONGEST_SHORTENED_NS;
-    return shortens ? limits.withTimeNs(SHORT_NS).withSustainNs(limits.sustainNs() / 2) : limits;
+    return shortens(profile, point)
+        ? limits.withTimeNs(SHORT_NS).withSustainNs(limits.sustainNs() / 2)
+        : limits;
+  }
+
+  private boolean shortens(Profile profile, Point point) {
+    Limits limits = profile.limitsOf(point);
+    return this == SHORT
+        && limits.sustains(point)
+        && !point.hasFault()
+        && point.scenario().background() == null
+        && limits.timeNs() > SHORT_NS
+        && limits.timeNs() <= LONGEST_SHORTENED_NS;
   }
 }

@@ -49,6 +49,21 @@ class WindowLengthTest {
     assertEquals(WindowLength.SHORT, WindowLength.after(List.of()));
   }
 
+  /** After a cold rehearsal, the first block showed 13,700 puts/s where 2,550 last. */
+  @ParameterizedTest
+  @CsvSource({
+    "SHORT, COMPILER, group, BANDWIDTH, true",
+    "SHORT, COMPILER, async, BANDWIDTH, true",
+    "SHORT, COMPILER, async, ONE_CORE, false",
+    "SHORT, ONE_CORE, group, BANDWIDTH, false",
+    "WHOLE, COMPILER, async, BANDWIDTH, false"
+  })
+  void shouldNotKeepAShortWindowThatIsTheFirstToNameTheBandwidth(
+      WindowLength length, Limit.Cause rehearsed, String log, Limit.Cause cause, boolean again) {
+    List<Observation> earlier = List.of(window("mmap", rehearsed));
+    assertEquals(again, length.overrates(PROFILE, row(log), window(log, cause), earlier));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "SHORT, 100, 100, 6",
