@@ -44,6 +44,17 @@ class JmhResultsTest {
   }
 
   @Test
+  void shouldNotListABenchmarkTwiceBecauseItsWindowsDifferInLength() {
+    ObjectNode longer = JmhResults.read(resource("one-iteration.json")).getFirst();
+    Path file = write("longer.json", JsonText.pretty(List.of(longer.put("measurementTime", "7 s"))));
+
+    ArrayNode merged = JmhResults.merged(List.of(resource("one-iteration.json"), file));
+
+    assertEquals(1, merged.size());
+    assertEquals(2, merged.at("/0/primaryMetric/rawData").size());
+  }
+
+  @Test
   void shouldKeepNaNAsTextWhereThereAreTooFewValues() {
     ArrayNode merged =
         JmhResults.merged(List.of(resource("one-iteration.json"), resource("one-iteration.json")));
