@@ -14,8 +14,9 @@ import org.ackmark.bench.subject.LogSpec;
 
 /**
  * A pool of worker JVMs that are reused between measurements, so that a log's code is JIT-compiled
- * only once. Each unreplicated log variant has its own JVM, because running several variants in one
- * JVM would distort the profiling data that the JIT compiler uses. Not thread-safe.
+ * only once. Each unreplicated log variant has its own JVM, because variants that share one
+ * influence how their common code is compiled. A caller that can't wait for so many warm-ups
+ * chooses the key itself. Not thread-safe.
  */
 public final class WarmWorkers implements AutoCloseable {
 

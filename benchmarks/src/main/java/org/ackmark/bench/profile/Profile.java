@@ -36,6 +36,7 @@ import org.ackmark.wal.spi.LogProvider;
  * @param blocks the number of rounds; each round measures every configuration once
  * @param seed the random seed for the order of the measurements; empty if each run chooses its own
  *     seed
+ * @param chosenLimits the keys of {@code observation} that the user set, and not a built-in profile
  * @param keptWarmUpNs the minimum warm-up time of the JVMs that are reused for all measurements of
  *     replicated logs; 0 to start new JVMs for each measurement
  * @param rehearsalNs how long a new JVM may run its points unrecorded before its first measurement;
@@ -59,6 +60,7 @@ public record Profile(
     int blocks,
     OptionalLong seed,
     Limits limits,
+    Set<String> chosenLimits,
     long keptWarmUpNs,
     long rehearsalNs,
     long powerCutsNs,
@@ -79,6 +81,7 @@ public record Profile(
   private static final long MAX_BYTES_PER_NS = 16;
 
   public Profile {
+    chosenLimits = Set.copyOf(chosenLimits);
     variants = List.copyOf(variants);
     workloads = List.copyOf(workloads);
     leftOut = Collections.unmodifiableMap(new LinkedHashMap<>(leftOut)); // keeps the order

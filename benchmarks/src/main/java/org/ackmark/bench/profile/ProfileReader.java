@@ -187,6 +187,9 @@ public final class ProfileReader {
         blocks,
         seed,
         limits,
+        observation.given().stream()
+            .filter(key -> !ProfileSource.isBuiltIn(observation.placeOf(key)))
+            .collect(Collectors.toSet()),
         observation.one("keptWarmUp", Rule.between("0s", "1h"), 0L),
         observation.one("rehearsal", Rule.between("0s", "1h"), 0L),
         fields.one("powerCuts", Rule.between("0s", "1h"), 0L),

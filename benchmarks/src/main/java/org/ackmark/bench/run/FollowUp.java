@@ -151,7 +151,10 @@ final class FollowUp {
       rehearsal.precede(subject);
       window =
           windows.followUp(
-              subject, windowNs, row.nearsDiskLimit() && windowNs > profile().limits().timeNs());
+              subject,
+              limits(row),
+              windowNs,
+              row.nearsDiskLimit() && windowNs > profile().limits().timeNs());
       recording().throwIfStopped();
       if (window.status() == Status.FAILED) {
         recording().console().overwrite("");

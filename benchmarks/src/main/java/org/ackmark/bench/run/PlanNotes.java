@@ -91,7 +91,11 @@ record PlanNotes(RunPlan plan) {
 
   private Optional<String> missedSyncs() {
     Profile profile = plan.profile();
-    long windowNs = profile.limits().timeNs();
+    long windowNs =
+        profile.points().stream()
+            .mapToLong(it -> WindowLength.SHORT.of(profile, it).timeNs())
+            .max()
+            .orElse(0);
     List<String> logs =
         profile.points().stream()
             .map(Point::log)

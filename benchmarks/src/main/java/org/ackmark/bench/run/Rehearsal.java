@@ -133,6 +133,11 @@ final class Rehearsal {
     return reuse.rehearses(point) && window.cold() && repeatsLeft-- > 0;
   }
 
+  /** Returns whether a window must not be stored, even if there is no time to repeat it. */
+  boolean wasTooShort(Observation window) {
+    return tooShort.contains(window);
+  }
+
   /** Returns the length of the next window, to judge by the rehearsal and by these stored ones. */
   WindowLength lengthAfter(List<Observation> stored) {
     return WindowLength.after(evidence(stored));

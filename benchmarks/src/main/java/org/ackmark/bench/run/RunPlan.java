@@ -293,9 +293,10 @@ record RunPlan(
     return question.isSequential()
         ? "until decided, within %s; on a fast disk about %s written in that time"
             .formatted(Quantities.duration(question.timeLimitNs()), bytes)
-        : "%s of %s; on a fast disk about %s, and %s written"
+        : "%s of %s%s; on a fast disk about %s, and %s written"
             .formatted(
                 Quantities.count(estimate.schedule().observations().size(), "observation"),
+                profile.sustains() ? "up to " : "",
                 Quantities.exactTime(profile.limits().timeNs()),
                 Quantities.duration(estimate.timeNs()),
                 bytes);

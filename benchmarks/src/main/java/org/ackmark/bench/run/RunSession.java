@@ -334,14 +334,17 @@ sealed class RunSession implements Experiment permits CostAndLoss {
       return;
     }
     List<Observation> soFar = observations();
+    var point = able.getFirst().point();
     List<Attempt> attempts;
+    Observation window;
     do {
       attempts = windows.run(able, floors, rehearsal.lengthAfter(soFar), soFar);
       windows.recording().throwIfStopped();
-    } while (rehearsal.repeats(
-            able.getFirst().point(), attempts.getFirst().observation(floors, null), soFar)
-        && clock.allowsWindow(able.getFirst().point()));
-    attempts.forEach(attempt -> keep(attempt.subject(), attempt, progress, last));
+      window = attempts.getFirst().observation(floors, null);
+    } while (rehearsal.repeats(point, window, soFar) && clock.allowsWindow(point));
+    if (!rehearsal.wasTooShort(window)) {
+      attempts.forEach(attempt -> keep(attempt.subject(), attempt, progress, last));
+    }
   }
 
   private void keep(

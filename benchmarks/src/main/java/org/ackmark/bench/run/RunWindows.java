@@ -96,14 +96,15 @@ record RunWindows(
   /**
    * Measures a point after the blocks, in a window whose score is none of theirs.
    *
+   * @param usual the limits of the point's blocks, whose warm-up it gets
    * @param ownSpares see {@link Window.Room}
    */
-  Observation followUp(PlannedObservation subject, long lengthNs, boolean ownSpares)
+  Observation followUp(PlannedObservation subject, Limits usual, long lengthNs, boolean ownSpares)
       throws IOException, InterruptedException {
     Point point = subject.point();
-    Limits limits = profile.limits();
-    WarmUp usual = cost(point).warmUp(limits, false);
-    Profile changed = profile.withLimits(limits.withTimeNs(lengthNs).withWarmUp(usual));
+    Profile changed =
+        profile.withLimits(
+            profile.limits().withTimeNs(lengthNs).withWarmUp(cost(point).warmUp(usual, false)));
     RunWindows longer = new RunWindows(runner, arms, recording, parts, changed, pulse, disk);
     ArmHost jvm = arms.of(subject);
     WarmUp warmUp = arms.reuse().warmUp(point, changed.limitsOf(point), jvm.isFresh());

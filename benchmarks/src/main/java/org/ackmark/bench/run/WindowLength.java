@@ -23,7 +23,7 @@ enum WindowLength {
   /** A shorter window sees a burst, not the device. */
   private static final long SHORT_NS = 200_000_000;
 
-  /** Whoever asks for longer windows than this wants to see what lasts, and gets them whole. */
+  /** Longer windows, such as those of a long {@code --time}, are meant to show what lasts. */
   private static final long LONGEST_SHORTENED_NS = 500_000_000;
 
   /** A second of credits lasts about this long at four times the disk's steady rate. */
@@ -73,18 +73,21 @@ enum WindowLength {
         && after(Stream.concat(earlier.stream(), Stream.of(window)).toList()) == WHOLE;
   }
 
-  /** Returns the limits of a point. A sustained run is halved if its windows are shortened. */
+  /**
+   * Returns the limits of a point. A sustained run is halved if its windows are shortened. A length
+   * that the user has set stays as it is.
+   */
   Limits of(Profile profile, Point point) {
     Limits limits = profile.limitsOf(point);
-    return shortens(profile, point)
-        ? limits.withTimeNs(SHORT_NS).withSustainNs(limits.sustainNs() / 2)
-        : limits;
+    long sustainNs = limits.sustainNs() / (profile.chosenLimits().contains("sustain") ? 1 : 2);
+    return shortens(profile, point) ? limits.withTimeNs(SHORT_NS).withSustainNs(sustainNs) : limits;
   }
 
   private boolean shortens(Profile profile, Point point) {
     Limits limits = profile.limitsOf(point);
     return this == SHORT
         && limits.sustains(point)
+        && !profile.chosenLimits().contains("time")
         && !point.hasFault()
         && point.scenario().background() == null
         && limits.timeNs() > SHORT_NS

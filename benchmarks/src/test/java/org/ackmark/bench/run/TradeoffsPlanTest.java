@@ -224,10 +224,10 @@ class TradeoffsPlanTest {
     DiskSpeed disk = new DiskSpeed(5_000_000, 0.05);
     Estimate slow = plan().estimate(disk, Floors.NONE);
 
-    assertTrue(plan().estimate().timeNs() < Duration.ofMinutes(5).toNanos());
+    assertTrue(plan().estimate().timeNs() < Duration.ofMinutes(3).toNanos());
     assertTrue(slow.timeNs() > 1.3 * plan().estimate().timeNs());
 
-    RunPlan whole = plan("observation.time=600ms"); // as long on either disk
+    RunPlan whole = plan("observation.time=500ms"); // as long on either disk
     assertTrue(
         whole.estimate(disk, Floors.NONE).likelyBytes() < 0.8 * whole.estimate().likelyBytes());
   }

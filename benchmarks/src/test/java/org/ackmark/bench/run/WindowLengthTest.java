@@ -66,15 +66,16 @@ class WindowLengthTest {
 
   @ParameterizedTest
   @CsvSource({
-    "SHORT, 100, 100, 6",
-    "SHORT, 500, 200, 3",
-    "SHORT, 2000, 2000, 6",
-    "WHOLE, 500, 500, 6"
+    "SHORT, blocks=9, 200, 3",
+    "WHOLE, blocks=9, 500, 6",
+    "SHORT, observation.time=100ms, 100, 6",
+    "SHORT, observation.time=500ms, 500, 6",
+    "SHORT, observation.time=2s, 2000, 6",
+    "SHORT, observation.sustain=10m, 200, 600"
   })
-  void shouldNotOverrideAShortOrALongWindowThatTheUserHasChosen(
-      WindowLength length, long askedMs, long ms, long sustainS) {
-    Profile profile =
-        ProfileReader.read("tradeoffs", List.of("observation.time=" + askedMs + "ms"));
+  void shouldNotOverrideALengthThatTheUserHasChosen(
+      WindowLength length, String change, long ms, long sustainS) {
+    Profile profile = ProfileReader.read("tradeoffs", List.of(change));
     Limits limits = length.of(profile, row("async"));
 
     assertEquals(ms * 1_000_000, limits.timeNs());
