@@ -94,11 +94,11 @@ def disk(machine: Machine, emulator: Path) -> Iterator[Path]:
     """Yields a directory in ext4 on a new disk of the machine, whose bytes are kept in memory."""
     with tempfile.TemporaryDirectory() as name, ExitStack() as undo:
         folder = Path(name)
-        call("mount", "-t", "tmpfs", "-o", "size=6G", "tmpfs", folder)
+        call("mount", "-t", "tmpfs", "-o", "size=9G", "tmpfs", folder)
         undo.callback(call, "umount", "--lazy", folder)
         image, volume = folder / "image", folder / "volume"
         volume.mkdir()
-        call("truncate", "-s", "5G", image)
+        call("truncate", "-s", "8G", image)
         call("mkfs.ext4", "-q", "-m0", "-E", "lazy_itable_init=0,lazy_journal_init=0", image)
         if machine.sync_us:
             timed = folder / "timed"
