@@ -46,7 +46,8 @@ class JmhResultsTest {
   @Test
   void shouldNotListABenchmarkTwiceBecauseItsWindowsDifferInLength() {
     ObjectNode longer = JmhResults.read(resource("one-iteration.json")).getFirst();
-    Path file = write("longer.json", JsonText.pretty(List.of(longer.put("measurementTime", "7 s"))));
+    Path file =
+        write("longer.json", JsonText.pretty(List.of(longer.put("measurementTime", "7 s"))));
 
     ArrayNode merged = JmhResults.merged(List.of(resource("one-iteration.json"), file));
 
